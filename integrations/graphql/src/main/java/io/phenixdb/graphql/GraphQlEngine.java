@@ -6,8 +6,13 @@ import graphql.ExecutionInput;
 import graphql.ExecutionResult;
 import graphql.GraphQL;
 import graphql.GraphQLError;
+import graphql.SerializationError;
 import graphql.execution.DataFetcherExceptionHandlerParameters;
 import graphql.execution.DataFetcherExceptionHandlerResult;
+import graphql.language.OperationDefinition;
+import graphql.parser.InvalidSyntaxException;
+import graphql.parser.Parser;
+import graphql.parser.ParserEnvironment;
 import graphql.parser.ParserOptions;
 import graphql.validation.QueryComplexityLimits;
 import io.phenixdb.executor.session.Database;
@@ -80,9 +85,34 @@ public final class GraphQlEngine implements GraphQlService {
       session.commit();
     } else {
       session.rollback();
-      response.replace("data", null);
+      // A value that GraphQL cannot represent, such as NaN, is an error of its field alone.
+      if (isMutation(request)
+          || !result.getErrors().stream().allMatch(SerializationError.class::isInstance)) {
+        response.replace("data", null);
+      }
     }
     return response;
+  }
+
+  @Override
+  public boolean isMutation(Request request) {
+    try {
+      return Parser.parse(
+              ParserEnvironment.newParserEnvironment()
+                  .document(request.query())
+                  .parserOptions(PARSING)
+                  .build())
+          .getDefinitionsOfType(OperationDefinition.class)
+          .stream()
+          .filter(operation ->
+              request.operationName() == null
+                  || request.operationName().isEmpty()
+                  || request.operationName().equals(operation.getName()))
+          .anyMatch(
+              operation -> operation.getOperation() == OperationDefinition.Operation.MUTATION);
+    } catch (InvalidSyntaxException e) {
+      return false;
+    }
   }
 
   private static CompletableFuture<DataFetcherExceptionHandlerResult> report(

@@ -1,5 +1,6 @@
 package io.phenixdb.graphql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,6 +18,7 @@ import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -100,6 +102,53 @@ class GraphQlTest {
     for (int i = 0; i < requests.size(); i++) {
       assertEquals(JSON.readTree(blocks("json").get(i)), post(requests.get(i)), requests.get(i));
     }
+  }
+
+  private HttpResponse<String> get(String query, String rest, String accept) throws Exception {
+    String url = server.httpUrl() + "/graphql?query=" + URLEncoder.encode(query, UTF_8) + rest;
+    return HTTP.send(
+        HttpRequest.newBuilder(URI.create(url)).header("Accept", accept).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void aGetRequestRunsQueriesAndChangesNothing() throws Exception {
+    String both =
+        "query one($n: Int) { lamp(where: {id: {eq: $n}}) { name } }"
+            + " mutation all { delete_lamp(where: {}) { count } }";
+    assertEquals(
+        "{\"data\":{\"lamp\":[{\"name\":\"torch\"}]}}",
+        get(both, "&operationName=one&variables=%7B%22n%22:3%7D", "*/*").body());
+    assertEquals(405, get(both, "&operationName=all", "*/*").statusCode());
+    assertEquals(400, get(both, "&operationName=one&variables=1", "*/*").statusCode());
+    sql("CREATE VIEW counter AS SELECT pg_try_advisory_lock(1) AS n");
+    assertTrue(JSON.readTree(get("{ counter { n } }", "", "*/*").body()).has("errors"));
+    assertEquals("true", post("{ counter { n } }").at("/data/counter/0/n").asText());
+    assertEquals(3, post("{ lamp { id } }").at("/data/lamp").size());
+  }
+
+  @Test
+  void theMediaTypeOfGraphQlHasStatusCodes() throws Exception {
+    String type = "application/graphql-response+json";
+    HttpResponse<String> good = get("{ lamp { id } }", "", type + ", application/json;q=0.9");
+    assertEquals(200, good.statusCode());
+    assertTrue(good.headers().firstValue("Content-Type").orElseThrow().startsWith(type));
+    for (String invalid : List.of("{ lamp { nothing } }", "{")) {
+      assertEquals(400, get(invalid, "", type).statusCode());
+      assertEquals(200, get(invalid, "", "application/json").statusCode());
+    }
+  }
+
+  @Test
+  void aFloatThatGraphQlLacksIsAnErrorOfItsField() throws Exception {
+    sql(
+        "CREATE TABLE m (id INT PRIMARY KEY, x FLOAT8)",
+        "INSERT INTO m VALUES (1, 'NaN'), (2, 0.5)");
+    JsonNode answer = post("{ m { x } }");
+    assertEquals("[{\"x\":null},{\"x\":0.5}]", answer.at("/data/m").toString());
+    assertEquals("[\"m\",0,\"x\"]", answer.at("/errors/0/path").toString());
+    assertTrue(post("mutation { delete_m(where: {}) { rows { x } } }").path("data").isNull());
+    assertEquals(2, post("{ m { id } }").at("/data/m").size());
   }
 
   @Test

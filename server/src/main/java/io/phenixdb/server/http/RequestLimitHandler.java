@@ -1,6 +1,7 @@
 package io.phenixdb.server.http;
 
 import io.phenixdb.executor.value.HeapLimits;
+import io.phenixdb.server.rest.GraphQlEndpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongSupplier;
@@ -26,6 +27,9 @@ final class RequestLimitHandler extends AbstractHandler {
   public void handle(
       String target, Request base, HttpServletRequest request, HttpServletResponse response)
       throws IOException {
+    if (HttpMethod.GET.is(request.getMethod()) && target.equals(GraphQlEndpoint.PATH)) {
+      return; // Its body is not read.
+    }
     if (!HttpMethod.POST.is(request.getMethod())) {
       refuse(base, response, HttpServletResponse.SC_METHOD_NOT_ALLOWED, "use GET or POST");
       return;

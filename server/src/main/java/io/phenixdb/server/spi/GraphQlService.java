@@ -19,6 +19,9 @@ public interface GraphQlService {
       Map<String, @Nullable Object> variables,
       long timeoutMillis) {}
 
+  /** Whether the operation that a request selects is a mutation; false if it is malformed. */
+  boolean isMutation(Request request);
+
   /**
    * Runs a request as one transaction of a new session, which the caller closes.
    *
