@@ -1,7 +1,6 @@
 package io.phenixdb.junit.spring;
 
 import java.sql.SQLException;
-import javax.sql.DataSource;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
@@ -20,17 +19,19 @@ final class BranchListener extends AbstractTestExecutionListener {
   @Override
   public void beforeTestClass(TestContext test) {
     BranchDataSource.markTestThread();
+    BranchDataSource.beginClass(test);
+  }
+
+  @Override
+  public void afterTestClass(TestContext test) throws SQLException {
+    BranchDataSource.endClass(test);
   }
 
   @Override
   public void beforeTestMethod(TestContext test) throws SQLException {
     BranchDataSource.markTestThread();
-    // Another bean may have wrapped it.
-    BranchDataSource source =
-        test.getApplicationContext()
-            .getBean(BranchDataSource.BEAN, DataSource.class)
-            .unwrap(BranchDataSource.class);
-    BranchDataSource.Running running = source.begin();
+    BranchDataSource source = BranchDataSource.of(test);
+    BranchDataSource.Running running = source.begin(test.getTestClass());
     AutoCloseable end = () -> source.end(running);
     test.setAttribute(END, end);
   }

@@ -3,6 +3,8 @@ package io.phenixdb.junit.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.springframework.test.context.jdbc.Sql.ExecutionPhase.AFTER_TEST_CLASS;
+import static org.springframework.test.context.jdbc.Sql.ExecutionPhase.BEFORE_TEST_CLASS;
 
 import io.phenixdb.junit.Suites;
 import java.sql.SQLException;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,46 @@ class BranchPerTestTest {
       jdbc.update("INSERT INTO note (words) VALUES ('own')");
       assertEquals(List.of("1 seed", "2 own"), notes(jdbc));
     }
+  }
+
+  @BranchPerTest
+  @SpringBootTest(classes = Application.class, properties = MIGRATES)
+  @Sql(statements = "INSERT INTO note (words) VALUES ('first')", executionPhase = BEFORE_TEST_CLASS)
+  @Sql(statements = "DELETE FROM note", executionPhase = AFTER_TEST_CLASS)
+  static class ScriptFixture {
+    @RepeatedTest(2)
+    void seesTheScriptOfItsClass(@Autowired JdbcTemplate jdbc) {
+      assertEquals(List.of("1 seed", "2 first"), notes(jdbc));
+      jdbc.update("DELETE FROM note");
+    }
+  }
+
+  @BranchPerTest
+  @SpringBootTest(classes = Application.class, properties = MIGRATES)
+  static class MethodFixture {
+    @BeforeAll
+    static void fill(@Autowired JdbcTemplate jdbc) {
+      jdbc.update("INSERT INTO note (words) VALUES ('second')");
+    }
+
+    @RepeatedTest(2)
+    void seesTheRowsOfItsClass(@Autowired JdbcTemplate jdbc) {
+      assertEquals(List.of("1 seed", "2 second"), notes(jdbc));
+    }
+
+    @Nested
+    class Inner {
+      @Test
+      void seesTheRowsOfTheClassAround(@Autowired JdbcTemplate jdbc) {
+        assertEquals(List.of("1 seed", "2 second"), notes(jdbc));
+      }
+    }
+  }
+
+  @Test
+  void theFixtureOfAClassReachesItsTestsAndNoOthers() {
+    Suites.assertPass(9, false, ScriptFixture.class, MethodFixture.class, Sequential.class);
+    Suites.assertPass(5, true, MethodFixture.class, ScriptFixture.class);
   }
 
   @Test
