@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A table of conversations: {@code (conversation VARCHAR, place BIGINT, kind VARCHAR, text VARCHAR,
@@ -16,6 +17,9 @@ import java.util.List;
  * <p>Thread-safe.
  */
 public final class ConversationTable {
+  private static final Set<String> CONFLICTS = Set.of("23505", "40001", "40P01");
+  private static final int MAX_ATTEMPTS = 1_000;
+
   private final Connections connections;
   private final String table;
 
@@ -101,11 +105,27 @@ public final class ConversationTable {
       }
       connection.setAutoCommit(false);
       try {
-        SourceConnections.commit(connection, own -> replace(own, conversation, messages));
+        replaceAndCommit(connection, conversation, messages);
       } finally {
         connection.setAutoCommit(true);
       }
     });
+  }
+
+  /** Of two concurrent changes one wins, and the other then replaces what that one wrote. */
+  private void replaceAndCommit(
+      Connection connection, String conversation, List<StoredMessage> messages)
+      throws SQLException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        SourceConnections.commit(connection, own -> replace(own, conversation, messages));
+        return;
+      } catch (SQLException e) {
+        if (attempt == MAX_ATTEMPTS || !CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
+          throw e;
+        }
+      }
+    }
   }
 
   private void replace(Connection connection, String conversation, List<StoredMessage> messages)

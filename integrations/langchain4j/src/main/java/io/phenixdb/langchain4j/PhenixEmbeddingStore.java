@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.langchain4j.data.document.Metadata;
 import dev.langchain4j.data.embedding.Embedding;
 import dev.langchain4j.data.segment.TextSegment;
+import dev.langchain4j.internal.ValidationUtils;
 import dev.langchain4j.store.embedding.EmbeddingMatch;
 import dev.langchain4j.store.embedding.EmbeddingSearchRequest;
 import dev.langchain4j.store.embedding.EmbeddingSearchResult;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -93,14 +95,20 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
 
   @Override
   public void addAll(
-      List<String> ids, List<Embedding> embeddings, @Nullable List<TextSegment> segments) {
-    put(ids, embeddings, segments);
+      @Nullable List<String> ids,
+      @Nullable List<Embedding> embeddings,
+      @Nullable List<TextSegment> segments) {
+    put(
+        Objects.requireNonNullElse(ids, List.of()),
+        Objects.requireNonNullElse(embeddings, List.of()),
+        segments);
   }
 
   private void put(
       List<String> ids, List<Embedding> embeddings, @Nullable List<TextSegment> segments) {
-    if (ids.size() != embeddings.size() || segments != null && segments.size() != ids.size()) {
-      throw new IllegalArgumentException("there must be as many ids as embeddings and segments");
+    requireSameSize("ids", ids, "embeddings", embeddings);
+    if (segments != null) {
+      requireSameSize("embeddings", embeddings, "embedded", segments);
     }
     List<StoredDocument> documents = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
@@ -118,10 +126,19 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
     });
   }
 
+  /** The wording is part of LangChain4j's contract for stores. */
+  private static void requireSameSize(String name, List<?> list, String otherName, List<?> other) {
+    if (list.size() != other.size()) {
+      throw new IllegalArgumentException(
+          "%s size (%s) is not equal to %s size (%s)"
+              .formatted(name, list.size(), otherName, other.size()));
+    }
+  }
+
   @Override
-  public void removeAll(Collection<String> ids) {
-    if (ids.isEmpty()) {
-      throw new IllegalArgumentException("no ids to remove");
+  public void removeAll(@Nullable Collection<String> ids) {
+    if (ids == null || ids.isEmpty()) {
+      return;
     }
     PhenixStoreException.run(() -> {
       table.remove(ids);
@@ -131,7 +148,7 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
 
   @Override
   public void removeAll(Filter filter) {
-    removeWhere(Filters.toSql(filter));
+    removeWhere(Filters.toSql(ValidationUtils.ensureNotNull(filter, "filter")));
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.phenixdb.integrations.testing.Placement;
 import io.phenixdb.integrations.testing.TestDatabase;
 import io.phenixdb.jdbc.PhenixDataSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +34,31 @@ class PhenixChatMemoryStoreTest {
           ToolExecutionResultMessage.from(CALL, "rain"),
           AiMessage.from("It rains."),
           UserMessage.from("And \"tomorrow\"?\n"));
+
+  @ParameterizedTest
+  @EnumSource(Placement.class)
+  void concurrentUpdatesOfAConversationAllSucceed(Placement placement) {
+    try (TestDatabase database = placement.open()) {
+      PhenixDataSource source = new PhenixDataSource();
+      source.setUrl(database.url());
+      PhenixChatMemoryStore store = PhenixChatMemoryStore.open(source, "chat");
+      Stream.of("left", "right")
+          .map(name ->
+              CompletableFuture.runAsync(
+                  () -> {
+                    for (int i = 0; i < 100; i++) {
+                      store.updateMessages(
+                          "ann", List.of(UserMessage.from(name + i), AiMessage.from(name)));
+                    }
+                  },
+                  task -> new Thread(task).start()))
+          .toList()
+          .forEach(CompletableFuture::join);
+      List<ChatMessage> kept = store.getMessages("ann");
+      String winner = ((AiMessage) kept.get(1)).text();
+      assertEquals(List.of(UserMessage.from(winner + 99), AiMessage.from(winner)), kept);
+    }
+  }
 
   @ParameterizedTest
   @EnumSource(Placement.class)
