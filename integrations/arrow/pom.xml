@@ -15,6 +15,11 @@
   <dependencies>
     <!-- The launcher puts this module behind the server's class path. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId><scope>provided</scope></dependency>
+    <!-- Reads the linked LZ4 blocks that pyarrow writes. This version fits the server's Commons IO. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.26.0</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.arrow</groupId><artifactId>flight-sql</artifactId><version>${arrow.version}</version>
       <exclusions>

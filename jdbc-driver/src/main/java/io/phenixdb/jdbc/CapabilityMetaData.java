@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.metadata.SystemCatalog;
 import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 import java.sql.SQLException;
@@ -375,10 +376,9 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
     return RowIdLifetime.ROWID_UNSUPPORTED;
   }
 
-  /** Words that are reserved here beyond those of SQL:2003. */
   @Override
   public String getSQLKeywords() {
-    return "ANALYZE,ASOF,EXPLAIN,ILIKE,LIMIT,OFFSET,QUALIFY,RETURNING";
+    return SystemCatalog.KEYWORDS;
   }
 
   @Override

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FlightSqlTest {
   private static final String ENDLESS = "SELECT x FROM generate_series(1, 1000000000000) AS g(x)";
-  private static final String ALL_TYPES =
+  static final String ALL_TYPES =
       """
       SELECT TRUE AS b, 2::smallint AS s, 3 AS i, 4::bigint AS l, 1.5::real AS r, 2.5::float8 AS d,
         (-1.25)::decimal(9, 2) AS small, (-1e25)::decimal(30, 2) AS big, 'ü' AS t, '\\x01'::bytea AS bytes,

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Confined to the connection's thread.
  */
 public final class SystemCatalog {
+  /** Words that are reserved here beyond those of SQL:2003. */
+  public static final String KEYWORDS = "ANALYZE,ASOF,EXPLAIN,ILIKE,LIMIT,OFFSET,QUALIFY,RETURNING";
+
   static final ResultColumns TABLES =
       MetadataTable.columns(
           "TABLE_CAT TABLE_SCHEM TABLE_NAME TABLE_TYPE REMARKS TYPE_CAT TYPE_SCHEM TYPE_NAME"

@@ -73,7 +73,14 @@ final class StandardColumns {
       ColumnMetaData.AvaticaType element = of(type.elementType());
       return ColumnMetaData.array(element, element.name + " ARRAY", Rep.ARRAY);
     }
-    return ColumnMetaData.scalar(kind.jdbcType(), kind.typeName(), representation(kind));
+    // Avatica's driver cannot read these two codes.
+    int code =
+        switch (kind.jdbcType()) {
+          case Types.TIMESTAMP_WITH_TIMEZONE -> Types.VARCHAR;
+          case Types.NUMERIC -> Types.DECIMAL;
+          default -> kind.jdbcType();
+        };
+    return ColumnMetaData.scalar(code, kind.typeName(), representation(kind));
   }
 
   private static Rep representation(ValueKind kind) {

@@ -7,18 +7,19 @@ import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Calendar;
 import java.util.List;
-import java.util.Locale;
-import java.util.TimeZone;
+import java.util.Objects;
+import org.apache.calcite.avatica.ColumnMetaData.Rep;
 import org.apache.calcite.avatica.MetaImpl;
 import org.apache.calcite.avatica.QueryState;
 import org.apache.calcite.avatica.proto.Requests;
 import org.apache.calcite.avatica.remote.ProtobufMeta;
 import org.apache.calcite.avatica.remote.TypedValue;
+import org.apache.calcite.avatica.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,26 +129,46 @@ abstract class StandardMeta extends MetaImpl implements ProtobufMeta {
   }
 
   private static List<@Nullable Object> objects(@Nullable List<TypedValue> values) {
-    Calendar utc = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT);
     List<@Nullable Object> objects = new ArrayList<>();
     if (values != null) {
-      for (TypedValue value : values) {
-        Object object = value.toJdbc(utc);
-        objects.add(object instanceof java.util.Date date ? local(date) : object);
+      for (@Nullable TypedValue value : values) {
+        if (value == null) {
+          throw SqlFailures.avatica(
+              new SQLException("parameter " + (objects.size() + 1) + " has no value", "07001"));
+        }
+        objects.add(object(value.type, value.componentType, value.value));
       }
     }
     return objects;
   }
 
-  /** Avatica's dates and times name their fields in UTC. */
-  private static Object local(java.util.Date date) {
-    LocalDateTime fields =
-        LocalDateTime.ofInstant(Instant.ofEpochMilli(date.getTime()), ZoneOffset.UTC);
-    return switch (date) {
-      case java.sql.Date day -> fields.toLocalDate();
-      case java.sql.Time time -> fields.toLocalTime();
-      default -> fields;
+  /** Converts Avatica's serial form. Its JDBC form would shift dates before the year 1582. */
+  private static @Nullable Object object(
+      Rep type, @Nullable Rep component, @Nullable Object serial) {
+    if (serial == null) {
+      return null;
+    }
+    if (serial instanceof TypedValue nested) {
+      return object(nested.type, nested.componentType, nested.value);
+    }
+    return switch (type) {
+      case JAVA_SQL_DATE -> LocalDate.ofEpochDay(((Number) serial).longValue());
+      case JAVA_SQL_TIME -> local(serial).toLocalTime();
+      case JAVA_SQL_TIMESTAMP, JAVA_UTIL_DATE -> local(serial);
+      case ARRAY ->
+          ((List<?>) serial)
+              .stream()
+                  .map(element ->
+                      object(Objects.requireNonNullElse(component, Rep.OBJECT), null, element))
+                  .toArray();
+      case BYTE_STRING -> serial instanceof String base64 ? ByteString.parseBase64(base64) : serial;
+      default -> TypedValue.create(type.name(), serial).toLocal();
     };
+  }
+
+  private static LocalDateTime local(Object millis) {
+    return LocalDateTime.ofInstant(
+        Instant.ofEpochMilli(((Number) millis).longValue()), ZoneOffset.UTC);
   }
 
   @Override

@@ -10,7 +10,6 @@ import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
-import io.phenixdb.server.spi.ProductVersion;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -20,12 +19,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.apache.arrow.flight.FlightProducer.ServerStreamListener;
 import org.apache.arrow.flight.sql.FlightSqlProducer.Schemas;
 import org.apache.arrow.flight.sql.FlightSqlUtils;
 import org.apache.arrow.flight.sql.SqlInfoBuilder;
-import org.apache.arrow.flight.sql.impl.FlightSql;
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandGetCatalogs;
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandGetCrossReference;
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandGetDbSchemas;
@@ -167,6 +164,11 @@ final class CatalogMetadata {
     return null;
   }
 
+  /** What the server supports, for GetSqlInfo. */
+  SqlInfoBuilder serverInfo() throws SQLException {
+    return ServerInfo.of(catalog);
+  }
+
   private static <T extends Message> @Nullable T unpack(Any command, Class<T> type) {
     return command.is(type) ? FlightSqlUtils.unpackOrThrow(command, type) : null;
   }
@@ -290,36 +292,5 @@ final class CatalogMetadata {
       default ->
           ((VarCharVector) vector).setSafe(row, value.toString().getBytes(StandardCharsets.UTF_8));
     }
-  }
-
-  /** What the server supports, for GetSqlInfo. */
-  static SqlInfoBuilder serverInfo() {
-    return new SqlInfoBuilder()
-        .withFlightSqlServerName("PhenixDB")
-        .withFlightSqlServerVersion(ProductVersion.current())
-        .withFlightSqlServerArrowVersion(
-            Objects.requireNonNullElse(
-                Schema.class.getPackage().getImplementationVersion(), "unknown"))
-        .withFlightSqlServerReadOnly(false)
-        .withFlightSqlServerSql(true)
-        .withFlightSqlServerSubstrait(false)
-        .withFlightSqlServerTransaction(
-            FlightSql.SqlSupportedTransaction.SQL_SUPPORTED_TRANSACTION_SAVEPOINT)
-        .withFlightSqlServerCancel(true)
-        .withFlightSqlServerBulkIngestion(true)
-        .withFlightSqlServerBulkIngestionTransaction(true)
-        .withSqlDdlCatalog(true)
-        .withSqlDdlSchema(true)
-        .withSqlDdlTable(true)
-        .withSqlIdentifierQuoteChar("\"")
-        .withSqlSearchStringEscape("\\")
-        .withSqlExtraNameCharacters("")
-        .withSqlIdentifierCase(FlightSql.SqlSupportedCaseSensitivity.SQL_CASE_SENSITIVITY_LOWERCASE)
-        .withSqlCatalogTerm("database")
-        .withSqlSchemaTerm("schema")
-        .withSqlProcedureTerm("procedure")
-        .withSqlTransactionsSupported(true)
-        .withSqlSavepointsSupported(true)
-        .withSqlBatchUpdatesSupported(true);
   }
 }

@@ -1,30 +1,23 @@
 package io.phenixdb.arrow.flight;
 
 import io.grpc.Attributes;
-import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
-import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.phenixdb.arrow.format.ArrowMemory;
 import io.phenixdb.server.spi.FlightProvider;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.arrow.flight.FlightGrpcUtils;
 import org.apache.arrow.flight.auth.ServerAuthHandler;
-import org.apache.arrow.flight.impl.Flight;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class FlightSqlServer implements FlightProvider {
   private static final int KEEP_ALIVE_SECONDS = 15;
   private static final int CALLS_PER_CONNECTION = 256;
+
+  /** As on the HTTP port. A token with many groups exceeds gRPC's default of 8 KB. */
+  private static final int HEADER_BYTES = 64 << 10;
+
   private static final Duration ANSWER = Duration.ofSeconds(5);
 
   @Override
@@ -50,10 +47,14 @@ public final class FlightSqlServer implements FlightProvider {
             .executor(threads)
             .addService(
                 ServerInterceptors.intercept(
-                    checkingFrames(service), new CallInterceptor(server, sessions)))
+                    CheckedFrames.in(service, () -> server.limits().get().requestBytes()),
+                    new CallInterceptor(server, sessions)))
             .addTransportFilter(new Links(sessions))
+            // gRPC resets the stream without a reason, so its limit lies above the one with a
+            // message.
             .maxInboundMessageSize(
-                Math.clamp(server.limits().get().requestBytes(), 1, Integer.MAX_VALUE))
+                Math.clamp(2 * server.limits().get().requestBytes(), 1, Integer.MAX_VALUE))
+            .maxInboundMetadataSize(HEADER_BYTES)
             .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
@@ -75,48 +76,6 @@ public final class FlightSqlServer implements FlightProvider {
               + server.address().getPort()
               + "; choose another --flight-port",
           e);
-    }
-  }
-
-  /**
-   * Arrow allocates the length that a frame declares before it reads, so frames are checked first.
-   */
-  private static ServerServiceDefinition checkingFrames(ServerServiceDefinition service) {
-    ServerServiceDefinition.Builder checked =
-        ServerServiceDefinition.builder(service.getServiceDescriptor().getName());
-    service.getMethods().forEach(method -> checked.addMethod(checkingFrames(method)));
-    return checked.build();
-  }
-
-  private static <Q, R> ServerMethodDefinition<Q, R> checkingFrames(
-      ServerMethodDefinition<Q, R> method) {
-    MethodDescriptor<Q, R> old = method.getMethodDescriptor();
-    if (!Set.of("DoPut", "DoExchange").contains(old.getBareMethodName())) {
-      return method;
-    }
-    return ServerMethodDefinition.create(
-        old.toBuilder(new CheckedFrames<>(old.getRequestMarshaller()), old.getResponseMarshaller())
-            .build(),
-        method.getServerCallHandler());
-  }
-
-  private record CheckedFrames<T>(MethodDescriptor.Marshaller<T> arrow)
-      implements MethodDescriptor.Marshaller<T> {
-    @Override
-    public InputStream stream(T value) {
-      return arrow.stream(value);
-    }
-
-    @Override
-    public T parse(InputStream frame) {
-      try {
-        return arrow.parse(
-            new ByteArrayInputStream(Flight.FlightData.parseFrom(frame).toByteArray()));
-      } catch (IOException e) {
-        throw Status.INVALID_ARGUMENT
-            .withDescription("malformed FlightData: " + e.getMessage())
-            .asRuntimeException();
-      }
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.phenixdb.arrow.format.ArrowTypes;
+import io.phenixdb.arrow.format.ParameterTypes;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
@@ -76,7 +77,7 @@ abstract class SessionActions extends NoOpFlightSqlProducer {
                         ArrowTypes.schema(statement.columns()).serializeAsMessage()))
                 .setParameterSchema(
                     ByteString.copyFrom(
-                        ArrowTypes.parameters(statement.parameters()).serializeAsMessage()))
+                        ParameterTypes.schema(statement.parameters()).serializeAsMessage()))
                 .build());
     answer(listener, new Result(Any.pack(result).toByteArray()));
   }

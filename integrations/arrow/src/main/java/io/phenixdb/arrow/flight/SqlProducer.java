@@ -190,7 +190,13 @@ final class SqlProducer extends SessionActions {
   @Override
   public void getStreamSqlInfo(
       CommandGetSqlInfo command, CallContext context, ServerStreamListener listener) {
-    CatalogMetadata.serverInfo().send(command.getInfoList(), listener);
+    try {
+      new CatalogMetadata(CallInterceptor.session())
+          .serverInfo()
+          .send(command.getInfoList(), listener);
+    } catch (SQLException e) {
+      listener.error(FlightErrors.of(e));
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.arrow.flight;
 
 import io.grpc.Context;
+import io.phenixdb.arrow.format.ArrowMemory;
 import io.phenixdb.arrow.format.ArrowValues;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.storage.column.batch.Batch;
@@ -18,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.arrow.flight.FlightStream;
+import org.apache.arrow.memory.OutOfMemoryException;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.dictionary.DictionaryProvider;
 import org.apache.arrow.vector.types.pojo.Field;
@@ -72,7 +74,7 @@ final class Upload {
     try {
       return ArrowValues.rows(stream.getRoot(), dictionaries(), from, position);
     } catch (IndexOutOfBoundsException | ArithmeticException | DateTimeException e) {
-      throw malformed(e);
+      throw failure(e);
     }
   }
 
@@ -119,19 +121,27 @@ final class Upload {
         try {
           return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          continue;
+          CheckedFrames.requireNoRefusal();
         }
       }
     } catch (ExecutionException e) {
-      throw malformed(Objects.requireNonNullElse(e.getCause(), e));
+      throw failure(Objects.requireNonNullElse(e.getCause(), e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      result.cancel(true);
     }
-    result.cancel(true);
     throw FlightErrors.cancelled();
   }
 
-  private static DatabaseException malformed(Throwable cause) {
+  /** The error for data that Arrow could not read. */
+  static DatabaseException failure(Throwable cause) {
+    if (cause instanceof DatabaseException known) {
+      return known;
+    }
+    if (cause instanceof OutOfMemoryException memory) {
+      return ArrowMemory.exhausted(memory);
+    }
     return new DatabaseException(
         SqlState.PROTOCOL_VIOLATION, "the Arrow data cannot be read: " + cause, cause);
   }

@@ -49,17 +49,7 @@ public final class ArrowTypes {
     return new Schema(fields);
   }
 
-  /** The schema of parameters. Text stands for the types that JDBC clients cannot bind. */
-  public static Schema parameters(List<DataType> types) {
-    List<Field> fields = new ArrayList<>();
-    for (DataType type : types) {
-      boolean text = type.kind() == TypeKind.NULL || type.kind() == TypeKind.UUID;
-      fields.add(field("$" + (fields.size() + 1), text ? DataType.VARCHAR : type, Map.of()));
-    }
-    return new Schema(fields);
-  }
-
-  private static Field field(String name, DataType type, Map<String, String> given) {
+  static Field field(String name, DataType type, Map<String, String> given) {
     Map<String, String> metadata = new HashMap<>(given);
     if (type.kind() == TypeKind.UUID || type.kind() == TypeKind.JSON) {
       metadata.put(EXTENSION, type.kind() == TypeKind.UUID ? "arrow.uuid" : "arrow.json");

@@ -1,7 +1,13 @@
 package io.phenixdb.arrow.format;
 
 import io.phenixdb.executor.value.HeapLimits;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -44,12 +50,14 @@ import org.apache.arrow.vector.TinyIntVector;
 import org.apache.arrow.vector.UInt8Vector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VarCharVector;
+import org.apache.arrow.vector.VariableWidthFieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.complex.FixedSizeListVector;
 import org.apache.arrow.vector.complex.LargeListVector;
 import org.apache.arrow.vector.complex.ListVector;
 import org.apache.arrow.vector.complex.MapVector;
 import org.apache.arrow.vector.dictionary.DictionaryProvider;
+import org.apache.arrow.vector.types.TimeUnit;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.DictionaryEncoding;
 import org.jspecify.annotations.Nullable;
@@ -101,19 +109,21 @@ public final class ArrowValues {
       case IntVector _, SmallIntVector _, TinyIntVector _ -> vector.getObject(row);
       case BaseIntVector numbers -> numbers.getValueAsLong(row);
       case Float2Vector numbers -> numbers.getValueAsFloat(row);
+      case Float8Vector numbers -> ParameterTypes.number(numbers.get(row), vector.getField());
+      case DurationVector spans ->
+          Duration.of(DurationVector.get(spans.getDataBuffer(), row), unit(spans.getUnit()));
       case BitVector _,
           Float4Vector _,
-          Float8Vector _,
           DecimalVector _,
           Decimal256Vector _,
           VarBinaryVector _,
           LargeVarBinaryVector _,
           FixedSizeBinaryVector _,
-          DurationVector _,
           IntervalDayVector _,
           IntervalYearVector _ ->
           vector.getObject(row);
-      case VarCharVector _, LargeVarCharVector _ -> vector.getObject(row).toString();
+      case VarCharVector _, LargeVarCharVector _ ->
+          text(((VariableWidthFieldVector) vector).get(row));
       case DateDayVector days -> LocalDate.ofEpochDay(days.get(row));
       case DateMilliVector days -> days.getObject(row).toLocalDate();
       case TimeSecVector times -> LocalTime.ofSecondOfDay(times.get(row));
@@ -156,14 +166,25 @@ public final class ArrowValues {
     return elements;
   }
 
+  private static String text(byte[] bytes) {
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw new DatabaseException(SqlState.PROTOCOL_VIOLATION, "a string is not valid UTF-8", e);
+    }
+  }
+
+  private static ChronoUnit unit(TimeUnit unit) {
+    return switch (unit) {
+      case SECOND -> ChronoUnit.SECONDS;
+      case MILLISECOND -> ChronoUnit.MILLIS;
+      case MICROSECOND -> ChronoUnit.MICROS;
+      case NANOSECOND -> ChronoUnit.NANOS;
+    };
+  }
+
   private static Object moment(long value, ArrowType.Timestamp type) {
-    Instant instant =
-        switch (type.getUnit()) {
-          case SECOND -> Instant.ofEpochSecond(value);
-          case MILLISECOND -> Instant.ofEpochMilli(value);
-          case MICROSECOND -> Instant.EPOCH.plus(value, ChronoUnit.MICROS);
-          case NANOSECOND -> Instant.EPOCH.plusNanos(value);
-        };
+    Instant instant = Instant.EPOCH.plus(value, unit(type.getUnit()));
     return type.getTimezone() == null
         ? LocalDateTime.ofInstant(instant, ZoneOffset.UTC)
         : instant.atOffset(ZoneOffset.UTC);
