@@ -74,7 +74,6 @@
     <iceberg.version>1.10.1</iceberg.version>
     <hadoop.version>3.5.0</hadoop.version>
     <jackson.version>2.18.6</jackson.version>
-    <mcp.version>1.1.5</mcp.version>
     <kubernetes.version>24.0.0</kubernetes.version>
     <jline.version>3.30.6</jline.version>
     <jmh.version>1.37</jmh.version>
@@ -179,8 +178,6 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
-      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${mcp.version}</version></dependency>
-      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId><version>${mcp.version}</version></dependency>
       <!-- Test scope; without what would change the versions that the database is tested with. -->
       <dependency>
         <groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>${kubernetes.version}</version>

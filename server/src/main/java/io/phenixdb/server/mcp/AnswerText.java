@@ -17,6 +17,9 @@ final class AnswerText {
   private static final int MAX_VALUE_CHARACTERS = 4_000;
   private static final int MAX_CHARACTERS = 100_000;
 
+  /** Room for the note that something is left out. */
+  private static final int NOTE_CHARACTERS = 100;
+
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final int maxRows;
@@ -33,23 +36,42 @@ final class AnswerText {
       columns.add(metadata.getColumnLabel(column));
     }
     ArrayNode values = answer.putArray("rows");
-    long characters = 0;
+    long room = MAX_CHARACTERS - NOTE_CHARACTERS - answer.toString().length();
+    if (room < 0) {
+      throw new SQLException("the result has too many columns to show; select fewer", "54011");
+    }
     while (rows.next()) {
-      if (values.size() == maxRows || characters > MAX_CHARACTERS) {
+      ArrayNode row = MAPPER.createArrayNode();
+      for (int column = 1; column <= metadata.getColumnCount(); column++) {
+        add(rows.getObject(column), rows, column, row);
+      }
+      room -= row.toString().length() + 1;
+      if (values.size() == maxRows || room < 0) {
         answer.put(
             "more",
-            "these are the first " + values.size() + " rows; ask for fewer, or for an aggregate");
+            values.isEmpty()
+                ? "the first row is too long to show; ask for fewer columns"
+                : "these are the first "
+                    + values.size()
+                    + " rows; ask for fewer, or for an aggregate");
         break;
       }
-      ArrayNode row = values.addArray();
-      for (int column = 1; column <= metadata.getColumnCount(); column++) {
-        characters += add(rows.getObject(column), rows, column, row);
-      }
+      values.add(row);
     }
     return answer.toString();
   }
 
-  private static int add(Object value, ResultSet rows, int column, ArrayNode row)
+  /** Cuts a text that is too long for an answer. */
+  static String bounded(String text) {
+    return text.length() <= MAX_CHARACTERS ? text : cut(text, MAX_CHARACTERS - NOTE_CHARACTERS);
+  }
+
+  private static String cut(String text, int length) {
+    int end = Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length;
+    return text.substring(0, end) + "... (" + text.length() + " characters)";
+  }
+
+  private static void add(Object value, ResultSet rows, int column, ArrayNode row)
       throws SQLException {
     switch (value) {
       case null -> row.addNull();
@@ -62,16 +84,8 @@ final class AnswerText {
       case Float number when Float.isFinite(number) -> row.add(number);
       default -> {
         String text = rows.getString(column);
-        row.add(
-            text.length() <= MAX_VALUE_CHARACTERS
-                ? text
-                : text.substring(0, MAX_VALUE_CHARACTERS)
-                    + "... ("
-                    + text.length()
-                    + " characters)");
-        return Math.min(text.length(), MAX_VALUE_CHARACTERS);
+        row.add(text.length() <= MAX_VALUE_CHARACTERS ? text : cut(text, MAX_VALUE_CHARACTERS));
       }
     }
-    return 8;
   }
 }

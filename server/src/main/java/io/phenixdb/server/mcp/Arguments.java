@@ -5,9 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of a call by their names. */
-record Arguments(@Nullable Map<String, Object> values) {
+record Arguments(Map<String, Object> values) {
   private @Nullable Object value(String name) {
-    return values == null ? null : values.get(name);
+    return values.get(name);
   }
 
   String text(String name) throws SQLException {

@@ -1,16 +1,12 @@
 package io.phenixdb.server.mcp;
 
-import io.modelcontextprotocol.json.McpJsonMapper;
-import io.modelcontextprotocol.json.TypeRef;
-import io.modelcontextprotocol.spec.McpSchema;
-import io.modelcontextprotocol.spec.McpSchema.JSONRPCMessage;
-import io.modelcontextprotocol.spec.McpSchema.JSONRPCNotification;
-import io.modelcontextprotocol.spec.McpSchema.JSONRPCRequest;
-import io.modelcontextprotocol.spec.McpSchema.JSONRPCResponse;
-import io.modelcontextprotocol.spec.McpServerSession;
-import io.modelcontextprotocol.spec.McpServerTransport;
-import io.modelcontextprotocol.spec.McpServerTransportProvider;
-import io.modelcontextprotocol.spec.ProtocolVersions;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,199 +16,171 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Mono;
 
 /**
- * The protocol over two streams, a JSON message or a batch of them a line. Thread-safe.
- *
- * <p>The library's own transport stops answering when two threads reply at once or a line is
- * malformed, and drops pending replies at the end of the input.
+ * JSON-RPC over two streams, a message or a batch of them a line. Each request runs on a thread of
+ * its own, so that the next line can cancel it.
  */
-final class LineTransport implements McpServerTransport, McpServerTransportProvider {
+final class LineTransport {
   private static final Logger LOGGER = LoggerFactory.getLogger(LineTransport.class);
+  private static final ObjectMapper MAPPER =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final int CALLS_AT_ONCE = 8;
-  private static final String NO_MESSAGE =
-      "{\"jsonrpc\":\"2.0\",\"id\":null,\"error\":{\"code\":-32700,"
-          + "\"message\":\"the line is no JSON-RPC message; send one message a line\"}}";
-  private static final String INVALID_IN_BATCH =
-      "{\"jsonrpc\":\"2.0\",\"id\":null,\"error\":{\"code\":-32600,"
-          + "\"message\":\"a member of the batch is no JSON-RPC message\"}}";
+  private static final int MAX_OPEN_CALLS = 256;
+  private static final long CANCEL_AGAIN_MILLIS = 50;
+  private static final JsonNode NO_ANSWER = MissingNode.getInstance();
 
-  private final McpJsonMapper mapper;
+  private final Protocol protocol;
+  private final Consumer<Thread> stop;
   private final OutputStream out;
-  private final Semaphore calls = new Semaphore(CALLS_AT_ONCE);
-  private volatile @Nullable McpServerSession session;
+  private final Semaphore turns = new Semaphore(CALLS_AT_ONCE, true);
+  private final Semaphore openCalls = new Semaphore(MAX_OPEN_CALLS);
+  private final Map<JsonNode, Call> calls = new ConcurrentHashMap<>();
 
-  /** Whether the client has ended the greeting. Confined to the thread that reads. */
-  private boolean greeted;
-
-  LineTransport(McpJsonMapper mapper, OutputStream out) {
-    this.mapper = mapper;
+  /**
+   * A transport that writes to a stream.
+   *
+   * @param stop cancels the statement that a thread is running, if there is one
+   */
+  LineTransport(Protocol protocol, Consumer<Thread> stop, OutputStream out) {
+    this.protocol = protocol;
+    this.stop = stop;
     this.out = out;
   }
 
-  /** Hands messages to the server until the input ends, and returns once all are answered. */
+  /** Answers messages until the input ends, and returns once all are answered. */
   void serve(InputStream in) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      if (line.stripLeading().startsWith("[")) {
-        handleBatch(line);
-      } else if (!line.isBlank()) {
-        handleSingle(line);
+      if (!line.isBlank()) {
+        handleLine(parse(line));
       }
     }
-    calls.acquireUninterruptibly(CALLS_AT_ONCE);
+    openCalls.acquireUninterruptibly(MAX_OPEN_CALLS);
   }
 
-  private void handleSingle(String line) throws IOException {
-    JSONRPCMessage message = read(line);
-    if (message == null) {
-      write(NO_MESSAGE);
+  private static JsonNode parse(String line) {
+    try {
+      return MAPPER.readTree(line);
+    } catch (JsonProcessingException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private static boolean isMessage(JsonNode json) {
+    return json.path("method").isTextual() || json.has("result") || json.has("error");
+  }
+
+  private void handleLine(JsonNode json) {
+    if (isMessage(json)) {
+      handle(json, this::write);
+    } else if (json.isArray()
+        && StreamSupport.stream(json.spliterator(), false).anyMatch(LineTransport::isMessage)) {
+      handleBatch(json);
     } else {
-      handle(message, Function.identity());
+      write(
+          Protocol.error(
+              NullNode.getInstance(),
+              Protocol.PARSE_ERROR,
+              "the line is no JSON-RPC message; send one message a line"));
     }
   }
 
   /** Answers the requests of a JSON array with one array, when the last of them has ended. */
-  private void handleBatch(String line) throws IOException {
-    List<@Nullable JSONRPCMessage> messages = readBatch(line);
-    if (messages.stream().allMatch(Objects::isNull)) {
-      write(NO_MESSAGE);
+  private void handleBatch(JsonNode batch) {
+    List<JsonNode> answers = new ArrayList<>();
+    Consumer<JsonNode> collect =
+        answer -> {
+          synchronized (answers) {
+            answers.add(answer);
+            if (answers.size() == batch.size()) {
+              ArrayNode all = MAPPER.createArrayNode();
+              answers.stream().filter(each -> !each.isMissingNode()).forEach(all::add);
+              write(all.isEmpty() ? NO_ANSWER : all);
+            }
+          }
+        };
+    for (JsonNode member : batch) {
+      if (isMessage(member)) {
+        handle(member, collect);
+      } else {
+        collect.accept(
+            Protocol.error(
+                NullNode.getInstance(),
+                Protocol.INVALID_REQUEST,
+                "a member of the batch is no JSON-RPC message"));
+      }
+    }
+  }
+
+  /** Calls {@code reply} once: with the response, or with {@link #NO_ANSWER}. */
+  private void handle(JsonNode message, Consumer<JsonNode> reply) {
+    if (message.has("method") && message.has("id")) {
+      openCalls.acquireUninterruptibly();
+      Call call = new Call(message, reply);
+      calls.put(message.path("id"), call);
+      call.thread.start();
       return;
     }
-    BatchAnswers answers =
-        new BatchAnswers((int) messages.stream().filter(Objects::nonNull).count());
-    messages.stream().filter(Objects::isNull).forEach(invalid -> answers.add(INVALID_IN_BATCH));
-    Mono<Void> end = Mono.fromCallable(answers::messageEnded).flatMap(this::send);
-    for (JSONRPCMessage message : messages) {
-      if (message != null) {
-        handle(
-            message,
-            call ->
-                call.contextWrite(context -> context.put(BatchAnswers.class, answers))
-                    .doOnError(LineTransport::logUnanswered)
-                    .onErrorComplete()
-                    .then(end));
-      }
+    if (message.path("method").asText().equals("notifications/cancelled")
+        && calls.remove(message.at("/params/requestId")) instanceof Call call) {
+      call.cancel();
     }
+    reply.accept(NO_ANSWER);
   }
 
-  /** The members of a batch, with null for each that is no message; none if it is no JSON. */
-  private List<@Nullable JSONRPCMessage> readBatch(String line) {
-    List<@Nullable JSONRPCMessage> messages = new ArrayList<>();
-    try {
-      for (Object member : mapper.readValue(line, Object[].class)) {
-        messages.add(read(mapper.writeValueAsString(member)));
-      }
-      return messages;
-    } catch (IOException | RuntimeException e) {
-      return List.of();
+  /** A request in progress. A cancelled one gets no response. */
+  private final class Call {
+    private final Thread thread;
+    private volatile boolean cancelled;
+
+    Call(JsonNode request, Consumer<JsonNode> reply) {
+      this.thread =
+          Thread.ofPlatform().daemon().name("phenix-mcp").unstarted(() -> run(request, reply));
     }
-  }
 
-  private @Nullable JSONRPCMessage read(String json) {
-    try {
-      return McpSchema.deserializeJsonRpcMessage(mapper, json);
-    } catch (IOException | RuntimeException e) {
-      return null;
-    }
-  }
-
-  private void handle(JSONRPCMessage message, Function<Mono<Void>, Mono<Void>> wrapper) {
-    // Calls that come before the greeting has ended wait for its end, which may never come.
-    int permits = greeted ? 1 : 0;
-    calls.acquireUninterruptibly(permits);
-    var unused =
-        wrapper
-            .apply(call(message))
-            .doFinally(signal -> calls.release(permits))
-            .subscribe(null, LineTransport::logUnanswered);
-    greeted |=
-        message instanceof JSONRPCNotification notification
-            && notification.method().equals(McpSchema.METHOD_NOTIFICATION_INITIALIZED);
-  }
-
-  /** A ping is allowed before the greeting, where the library would let it wait. */
-  private Mono<Void> call(JSONRPCMessage message) {
-    if (message instanceof JSONRPCRequest request
-        && request.method().equals(McpSchema.METHOD_PING)) {
-      return sendMessage(
-          new JSONRPCResponse(McpSchema.JSONRPC_VERSION, request.id(), Map.of(), null));
-    }
-    return Objects.requireNonNull(session).handle(message);
-  }
-
-  private static void logUnanswered(Throwable failure) {
-    LOGGER.warn("a call got no answer: {}", failure.toString());
-  }
-
-  private synchronized void write(String line) throws IOException {
-    out.write((line + '\n').getBytes(StandardCharsets.UTF_8));
-    out.flush();
-  }
-
-  @Override
-  public Mono<Void> sendMessage(JSONRPCMessage message) {
-    return Mono.fromCallable(() -> mapper.writeValueAsString(message))
-        .flatMap(json -> message instanceof JSONRPCResponse ? answer(json) : send(json));
-  }
-
-  /** Sends a response, or holds it back with the others of its batch. */
-  private Mono<Void> answer(String json) {
-    return Mono.deferContextual(context ->
-        context.hasKey(BatchAnswers.class)
-            ? Mono.<Void>fromRunnable(() -> context.get(BatchAnswers.class).add(json))
-            : send(json));
-  }
-
-  private Mono<Void> send(String line) {
-    return Mono.create(sent -> {
+    private void run(JsonNode request, Consumer<JsonNode> reply) {
+      turns.acquireUninterruptibly();
       try {
-        write(line);
-        sent.success();
-      } catch (IOException e) {
-        sent.error(e);
+        JsonNode response = cancelled ? NO_ANSWER : protocol.respond(request);
+        reply.accept(cancelled ? NO_ANSWER : response);
+      } finally {
+        calls.remove(request.path("id"), this);
+        turns.release();
+        openCalls.release();
       }
-    });
+    }
+
+    /** Repeats until the call has ended, because its statement may not have started yet. */
+    void cancel() {
+      cancelled = true;
+      if (thread.isAlive()) {
+        CompletableFuture.delayedExecutor(CANCEL_AGAIN_MILLIS, TimeUnit.MILLISECONDS)
+            .execute(() -> {
+              stop.accept(thread);
+              cancel();
+            });
+      }
+    }
   }
 
-  @Override
-  public <T> T unmarshalFrom(Object data, TypeRef<T> type) {
-    return mapper.convertValue(data, type);
+  private synchronized void write(JsonNode message) {
+    if (message.isMissingNode()) {
+      return;
+    }
+    try {
+      out.write((message + "\n").getBytes(StandardCharsets.UTF_8));
+      out.flush();
+    } catch (IOException e) {
+      LOGGER.warn("a call got no answer: {}", e.toString());
+    }
   }
-
-  @Override
-  public void setSessionFactory(McpServerSession.Factory sessions) {
-    session = sessions.create(this);
-  }
-
-  @Override
-  public Mono<Void> notifyClients(String method, Object parameters) {
-    return Objects.requireNonNull(session).sendNotification(method, parameters);
-  }
-
-  /** Messages are the same in these versions. */
-  @Override
-  public List<String> protocolVersions() {
-    return List.of(
-        ProtocolVersions.MCP_2024_11_05,
-        ProtocolVersions.MCP_2025_03_26,
-        ProtocolVersions.MCP_2025_06_18,
-        ProtocolVersions.MCP_2025_11_25);
-  }
-
-  /** The streams belong to the caller. */
-  @Override
-  public Mono<Void> closeGracefully() {
-    return Mono.empty();
-  }
-
-  @Override
-  public void close() {}
 }

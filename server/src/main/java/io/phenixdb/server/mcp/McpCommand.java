@@ -1,10 +1,5 @@
 package io.phenixdb.server.mcp;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
-import io.modelcontextprotocol.server.McpServer;
-import io.modelcontextprotocol.server.McpSyncServer;
-import io.modelcontextprotocol.spec.McpSchema.ServerCapabilities;
 import io.phenixdb.executor.session.token.SignedTokens;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,11 +28,6 @@ import picocli.CommandLine.Spec;
       "The password of --user comes from the environment variable PHENIX_PASSWORD."
     })
 public final class McpCommand implements Callable<Integer> {
-  private static final String INSTRUCTIONS =
-      "PhenixDB speaks SQL much as PostgreSQL does. Look at the tables before you query them. MATCH"
-          + " (column) AGAINST ('words') finds texts, ORDER BY embedding <=> ? LIMIT k finds what is"
-          + " near.";
-
   private final InputStream in;
   private final OutputStream out;
   private final String version;
@@ -113,24 +103,12 @@ public final class McpCommand implements Callable<Integer> {
     // A database in a directory is open as long as somebody is connected.
     try (Connection open = reading.connect()) {
       Notes kept = notes ? Notes.in(open, reading) : null;
-      serve(new Tools(reading, kept));
+      Protocol protocol = new Protocol(version, new Tools(reading, kept).all());
+      new LineTransport(protocol, reading::cancel, out).serve(in);
       return 0;
     } catch (SQLException | IOException e) {
       err.println("phenix: " + e.getMessage());
       return 1;
     }
-  }
-
-  private void serve(Tools tools) throws IOException {
-    LineTransport lines = new LineTransport(new JacksonMcpJsonMapper(new ObjectMapper()), out);
-    McpSyncServer server =
-        McpServer.sync(lines)
-            .serverInfo("phenixdb", version)
-            .instructions(INSTRUCTIONS)
-            .capabilities(ServerCapabilities.builder().tools(false).build())
-            .tools(tools.all())
-            .build();
-    lines.serve(in);
-    server.closeGracefully();
   }
 }

@@ -7,17 +7,24 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs what an assistant may run: one query at a time, which changes nothing, reaches nothing
  * outside of the database, and is cut off at a number of rows and seconds. Thread-safe.
  */
 final class Reading {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Reading.class);
+
   private final String url;
   private final Properties properties;
   private final int maxRows;
   private final int timeoutSeconds;
+  private final Map<Thread, Statement> running = new ConcurrentHashMap<>();
 
   Reading(String url, Properties properties, int maxRows, int timeoutSeconds) {
     this.url = url;
@@ -39,6 +46,17 @@ final class Reading {
     return timeoutSeconds;
   }
 
+  /** Cancels the query that a thread is running, if there is one. */
+  void cancel(Thread thread) {
+    try {
+      if (running.get(thread) instanceof Statement query) {
+        query.cancel();
+      }
+    } catch (SQLException e) {
+      LOGGER.debug("a query was not cancelled, and may have ended", e);
+    }
+  }
+
   /** The rows of a query as JSON. */
   String answer(String sql, List<?> parameters) throws SQLException {
     try (Connection connection = connect()) {
@@ -57,8 +75,11 @@ final class Reading {
         }
         statement.setQueryTimeout(timeoutSeconds);
         statement.setMaxRows(maxRows + 1);
+        running.put(Thread.currentThread(), statement);
         try (ResultSet rows = statement.executeQuery()) {
           return new AnswerText(maxRows).of(rows);
+        } finally {
+          running.remove(Thread.currentThread());
         }
       }
     }

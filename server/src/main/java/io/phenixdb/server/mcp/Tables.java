@@ -16,6 +16,10 @@ final class Tables {
       "SELECT schema_name, table_name, table_type, estimated_rows, remarks FROM sys.tables"
           + " WHERE table_type <> 'SYSTEM TABLE' ORDER BY schema_name, table_name";
 
+  private static final String KIND =
+      "SELECT table_type FROM sys.tables WHERE table_name = ? AND schema_name = ?"
+          + " AND table_type IN ('VIEW', 'MATERIALIZED VIEW')";
+
   private static final String INDEXES =
       "SELECT schema_name, index_name, index_kind FROM sys.indexes"
           + " WHERE table_name = ? AND schema_name = ? AND index_kind <> 'KEY'"
@@ -41,15 +45,26 @@ final class Tables {
     return reading.answer(ALL, List.of());
   }
 
-  /** The statements that make a table and its indexes. */
+  /** The statements that make a table or view, and its indexes. */
   String describe(String table) throws SQLException {
     try (Connection connection = reading.connect()) {
       TableName name = TableName.of(table, connection.getSchema());
-      StringBuilder text = new StringBuilder(statement(connection, "TABLE " + name.toSql()));
+      StringBuilder text =
+          new StringBuilder(statement(connection, kind(connection, name) + " " + name.toSql()));
       for (Index index : indexes(connection, name)) {
         text.append(";\n").append(statement(connection, "INDEX " + index.sql()));
       }
       return text.append(';').toString();
+    }
+  }
+
+  private static String kind(Connection connection, TableName table) throws SQLException {
+    try (PreparedStatement query = connection.prepareStatement(KIND)) {
+      query.setString(1, table.table());
+      query.setString(2, table.schema());
+      try (ResultSet rows = query.executeQuery()) {
+        return rows.next() ? rows.getString(1) : "TABLE";
+      }
     }
   }
 

@@ -1,10 +1,5 @@
 package io.phenixdb.server.mcp;
 
-import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
-import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
-import io.modelcontextprotocol.spec.McpSchema.JsonSchema;
-import io.modelcontextprotocol.spec.McpSchema.Tool;
-import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,9 +29,12 @@ final class Tools {
     this.notes = notes;
   }
 
+  /** A tool, with the definition that {@code tools/list} shows. */
+  record Tool(String name, Map<String, Object> definition, Action action) {}
+
   /** Does what a call asks. */
   @FunctionalInterface
-  private interface Action {
+  interface Action {
     String run(Arguments arguments) throws SQLException;
   }
 
@@ -49,8 +47,8 @@ final class Tools {
     }
   }
 
-  List<SyncToolSpecification> all() {
-    List<SyncToolSpecification> all = new ArrayList<>();
+  List<Tool> all() {
+    List<Tool> all = new ArrayList<>();
     all.add(
         reader(
             "list_tables",
@@ -95,11 +93,11 @@ final class Tools {
     };
   }
 
-  private static List<SyncToolSpecification> ofNotes(Notes notes) {
+  private static List<Tool> ofNotes(Notes notes) {
     Parameter id = new Parameter("id", "integer", "its number, as recall tells");
     Parameter text = new Parameter("text", "string", "one fact, that can be understood alone");
-    ToolAnnotations adds = new ToolAnnotations(null, false, false, false, false, null);
-    ToolAnnotations deletes = new ToolAnnotations(null, false, true, true, false, null);
+    Map<String, Boolean> adds = hints(false, false, false);
+    Map<String, Boolean> deletes = hints(false, true, true);
     return List.of(
         tool(
             "remember",
@@ -155,21 +153,16 @@ final class Tools {
             arguments -> notes.forgetAll()));
   }
 
-  private static SyncToolSpecification reader(
+  private static Tool reader(
       String name, String description, List<Parameter> parameters, Action action) {
-    return tool(
-        name,
-        description,
-        parameters,
-        new ToolAnnotations(null, true, false, true, false, null),
-        action);
+    return tool(name, description, parameters, hints(true, false, true), action);
   }
 
-  private static SyncToolSpecification tool(
+  private static Tool tool(
       String name,
       String description,
       List<Parameter> parameters,
-      ToolAnnotations annotations,
+      Map<String, Boolean> annotations,
       Action action) {
     Map<String, Object> properties = new LinkedHashMap<>();
     for (Parameter parameter : parameters) {
@@ -179,25 +172,40 @@ final class Tools {
     }
     List<String> needed =
         parameters.stream().filter(Parameter::isNeeded).map(Parameter::name).toList();
-    Tool tool =
-        Tool.builder()
-            .name(name)
-            .description(description)
-            .inputSchema(new JsonSchema("object", properties, needed, false, null, null))
-            .annotations(annotations)
-            .build();
-    return SyncToolSpecification.builder()
-        .tool(tool)
-        .callHandler((exchange, call) -> run(action, new Arguments(call.arguments())))
-        .build();
+    Map<String, Object> schema =
+        Map.of(
+            "type",
+            "object",
+            "properties",
+            properties,
+            "required",
+            needed,
+            "additionalProperties",
+            false);
+    return new Tool(
+        name,
+        Map.of(
+            "name",
+            name,
+            "description",
+            description,
+            "inputSchema",
+            schema,
+            "annotations",
+            annotations),
+        action);
   }
 
-  private static CallToolResult run(Action action, Arguments arguments) {
-    try {
-      return CallToolResult.builder().addTextContent(action.run(arguments)).isError(false).build();
-    } catch (SQLException e) {
-      String text = e.getSQLState() + ": " + e.getMessage();
-      return CallToolResult.builder().addTextContent(text).isError(true).build();
-    }
+  private static Map<String, Boolean> hints(
+      boolean readOnly, boolean destructive, boolean idempotent) {
+    return Map.of(
+        "readOnlyHint",
+        readOnly,
+        "destructiveHint",
+        destructive,
+        "idempotentHint",
+        idempotent,
+        "openWorldHint",
+        false);
   }
 }

@@ -14,9 +14,11 @@ import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +63,9 @@ class McpCommandTest {
             Channels.newInputStream(questions.source()),
             Channels.newOutputStream(answers.sink()),
             "1");
-    command = threads.submit(() -> new CommandLine(mcp).execute(URL, "--notes", "--rows", "2"));
+    command =
+        threads.submit(
+            () -> new CommandLine(mcp).execute(URL, "--notes", "--rows", "2", "--timeout", "3600"));
     assertEquals("{}", ask("ping", Map.of()).toString(), "a ping may precede the greeting");
     JsonNode hello =
         ask(
@@ -161,6 +165,82 @@ class McpCommandTest {
         "ALTER TABLE city ADD score INT DEFAULT 4711, ADD e VECTOR(1) DEFAULT '[0.125]', ADD h HALFVEC(1) DEFAULT '[0.125]', ADD s SPARSEVEC(1) DEFAULT '{1:0.125}/1'");
     String found = answer("search", Map.of("table", "city", "words", "hills"));
     assertTrue(found.contains("\"seven hills\",4711]"), found);
+  }
+
+  @Test
+  void viewsAreDescribed() throws Exception {
+    for (String kind : List.of("VIEW", "MATERIALIZED VIEW")) {
+      run("CREATE " + kind + " v AS SELECT 1 AS answer");
+      String made = answer("describe_table", Map.of("table", "v"));
+      run("DROP " + kind + " v");
+      assertTrue(made.startsWith("CREATE " + kind) && made.contains("answer"), made);
+    }
+  }
+
+  @Test
+  void aRequestOfTheCurrentRevisionNamesItsVersion() throws IOException {
+    String prefix = "io.modelcontextprotocol/";
+    Map<String, Object> meta =
+        Map.of(prefix + "protocolVersion", "2026-07-28", prefix + "clientCapabilities", Map.of());
+    for (String method : List.of("server/discover", "tools/list")) {
+      JsonNode result = ask(method, Map.of("_meta", meta));
+      assertEquals("complete", result.path("resultType").asText());
+      assertTrue(result.path("ttlMs").isNumber() && result.has("cacheScope"), result.toString());
+    }
+    assertEquals(
+        "2026-07-28",
+        ask("server/discover", Map.of("_meta", meta)).at("/supportedVersions/0").asText());
+    for (String version : List.of("1900-01-01", "2026-07-28")) {
+      Map<String, Object> incomplete = Map.of("_meta", Map.of(prefix + "protocolVersion", version));
+      send(Map.of("jsonrpc", "2.0", "id", version, "method", "tools/list", "params", incomplete));
+      assertEquals(
+          version.startsWith("1900") ? -32_022 : -32_602,
+          MAPPER.readTree(from.readLine()).at("/error/code").asInt());
+    }
+  }
+
+  /** It sends more calls than run at once, so the last query waits until they have ended. */
+  @Test
+  void cancelledQueriesEndAndGetNoAnswer() throws Exception {
+    Map<String, Object> call =
+        Map.of("name", "query", "arguments", Map.of("sql", "SELECT pg_sleep(3600)"));
+    for (int id = 100; id < 112; id++) {
+      send(Map.of("jsonrpc", "2.0", "id", id, "method", "tools/call", "params", call));
+    }
+    while (sleepers() == 0) {
+      Thread.yield();
+    }
+    for (int id = 100; id < 112; id++) {
+      send(
+          Map.of(
+              "jsonrpc",
+              "2.0",
+              "method",
+              "notifications/cancelled",
+              "params",
+              Map.of("requestId", id)));
+    }
+    assertTrue(query("VALUES 1").contains("[[1]]"));
+  }
+
+  private int sleepers() throws SQLException {
+    try (Statement statement = database.createStatement();
+        ResultSet count =
+            statement.executeQuery(
+                "SELECT COUNT(*) FROM pg_stat_activity WHERE query LIKE 'SELECT pg_sleep%'")) {
+      assertTrue(count.next());
+      return count.getInt(1);
+    }
+  }
+
+  @Test
+  void anAnswerStaysWithinItsLimit() throws IOException {
+    for (int columns : List.of(10, 20, 200)) {
+      String wide = String.join(", ", Collections.nCopies(columns, "REPEAT('\"', 4000)"));
+      String answer = query("SELECT " + wide + " FROM city");
+      assertTrue(answer.length() <= 100_000, columns + " columns gave " + answer.length());
+      assertTrue(MAPPER.readTree(answer).has("more"));
+    }
   }
 
   @Test
