@@ -102,7 +102,7 @@
     <tpch.version>1.4</tpch.version>
     <zstd.version>1.5.7-28</zstd.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <hardwood.version>1.0.1.Final</hardwood.version>
+    <hardwood.version>1.1.0.Final</hardwood.version>
     <snappy.version>1.1.10.8</snappy.version>
     <lz4.version>1.10.3</lz4.version>
 

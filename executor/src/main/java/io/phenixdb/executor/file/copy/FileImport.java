@@ -192,10 +192,21 @@ public final class FileImport {
     for (int i = 0; i < types.size(); i++) {
       wanted.add(new FileColumn(name(copy, copy.columns().get(i)), types.get(i)));
     }
-    return format.open(
-        files,
-        new FileRequest(
-            List.of(Objects.requireNonNull(copy.file())), copy.format(), copy.options(), wanted));
+    ReadableFile table =
+        format.open(
+            files,
+            new FileRequest(
+                List.of(Objects.requireNonNull(copy.file())),
+                copy.format(),
+                copy.options(),
+                wanted));
+    List<PathColumns.Column> keys = new ArrayList<>();
+    for (PathColumns.Column key : HivePartitions.columns(files, table, copy.options())) {
+      wanted.stream()
+          .filter(column -> column.name().equalsIgnoreCase(key.column().name()))
+          .forEach(column -> keys.add(new PathColumns.Column(column, key.text())));
+    }
+    return PathColumns.add(table, keys);
   }
 
   private static String name(Command.CopyFrom copy, int ordinal) {

@@ -37,19 +37,19 @@ public final class LocalFiles implements FileTables {
 
   @Override
   public FileTable find(FileRequest request) {
-    if (!request.options().has(FileOption.FILE_NAME)) {
-      return read(request);
-    }
-    boolean named = request.options().flag(FileOption.FILE_NAME, false);
-    ReadableFile files = read(request.without(FileOption.FILE_NAME));
-    return named ? new NamedFiles(files) : files;
-  }
-
-  private ReadableFile read(FileRequest request) {
     List<SourceFile> files = FileNames.find(request.names());
     if (files.isEmpty()) {
       throw new DatabaseException(SqlState.UNDEFINED_FILE, "no file was named");
     }
+    ReadableFile table =
+        read(files, request.without(FileOption.FILE_NAME).without(FileOption.HIVE_PARTITIONING));
+    if (request.options().flag(FileOption.FILE_NAME, false)) {
+      table = PathColumns.add(table, List.of(PathColumns.FILE_NAME));
+    }
+    return PathColumns.add(table, HivePartitions.columns(files, table, request.options()));
+  }
+
+  private ReadableFile read(List<SourceFile> files, FileRequest request) {
     Key key = new Key(request, files.stream().map(LocalFiles::version).toList());
     FileFormat format =
         request.format().isEmpty()

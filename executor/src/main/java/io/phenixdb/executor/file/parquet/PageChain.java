@@ -41,23 +41,32 @@ public final class PageChain {
   /** Checks all pages of an open file; 22P04 for one that does not fit. */
   public static void check(InputFile file, FileMetaData metadata) throws IOException {
     PageChain chain = new PageChain(file);
-    long rows = 0;
     for (RowGroup group : metadata.rowGroups()) {
-      rows += group.numRows();
       for (ColumnChunk column : group.columns()) {
         requireLibrary(column.metaData().codec());
         chain.check(column.metaData(), column.chunkStartOffset());
       }
     }
-    if (rows != metadata.numRows() || metadata.rowGroups().isEmpty() && chain.holdsData()) {
+    // An early writer for Rust left the total at zero.
+    boolean countsDiffer = metadata.numRows() != 0 && metadata.numRows() != rows(metadata);
+    if (countsDiffer || (metadata.rowGroups().isEmpty() && chain.holdsData())) {
       throw new DatabaseException(
           SqlState.BAD_COPY_FILE_FORMAT,
           "the Parquet file is damaged: it claims " + metadata.numRows() + " rows and has others");
     }
   }
 
+  /** The rows of all row groups. */
+  static long rows(FileMetaData metadata) {
+    return metadata.rowGroups().stream().mapToLong(RowGroup::numRows).sum();
+  }
+
   private static void requireLibrary(CompressionCodec codec) {
-    if (codec == CompressionCodec.SNAPPY) {
+    if (codec == CompressionCodec.BROTLI) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "the Parquet file is compressed with Brotli, which is not read; write it with Zstandard");
+    } else if (codec == CompressionCodec.SNAPPY) {
       OptionalLibrary.SNAPPY.require("a Parquet file that is compressed with Snappy");
     } else if (codec == CompressionCodec.LZ4 || codec == CompressionCodec.LZ4_RAW) {
       OptionalLibrary.LZ4.require("a Parquet file that is compressed with LZ4");

@@ -64,7 +64,7 @@ public final class ParquetFormat implements FileFormat {
               (known, next) -> widened(known, next, file));
         }
         names.add(found);
-        rows += reader.getFileMetaData().numRows();
+        rows += PageChain.rows(reader.getFileMetaData());
       } catch (IOException | RuntimeException e) {
         throw damaged(file, e);
       }
@@ -102,7 +102,7 @@ public final class ParquetFormat implements FileFormat {
         .filter(column -> column.name().equalsIgnoreCase(name))
         .findFirst()
         .map(column -> new FileColumn(name, column.type()))
-        .orElseGet(() -> new FileColumn(name, ParquetTypes.of(field)));
+        .orElseGet(() -> new FileColumn(name, FieldShape.of(field).type()));
   }
 
   @Override
@@ -163,12 +163,11 @@ public final class ParquetFormat implements FileFormat {
       return SourceFile.interrupted();
     }
     String reason = String.valueOf(e.getMessage());
-    if (reason.contains("BROTLI")) {
+    // Damage can name an unknown codec, encoding or encryption too, so those count as damage.
+    if (e instanceof UnsupportedOperationException && reason.contains("Variant")) {
       return new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "'"
-              + file.path()
-              + "' is compressed with Brotli, which is not read; write it with Zstandard",
+          "'" + file.path() + "' uses a feature of Parquet that is not read: " + reason,
           e);
     }
     return new DatabaseException(

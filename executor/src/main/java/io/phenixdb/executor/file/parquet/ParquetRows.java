@@ -1,6 +1,5 @@
 package io.phenixdb.executor.file.parquet;
 
-import dev.hardwood.metadata.LogicalType;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
 import dev.hardwood.schema.ColumnProjection;
@@ -9,18 +8,17 @@ import io.phenixdb.executor.file.FileRows;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.session.conversion.JavaValues;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Set;
 
 /** The rows of one file, some fields of each. Confined to one thread. */
 final class ParquetRows implements FileRows {
@@ -28,9 +26,12 @@ final class ParquetRows implements FileRows {
   private final JavaValues values;
   private final ParquetFileReader reader;
   private final RowReader rows;
-  private final List<@Nullable SchemaNode> fields = new ArrayList<>();
+  private final Map<Integer, Field> fields = new HashMap<>();
   private final long total;
   private long read;
+
+  /** A field of the file, with its index among those that the library reads. */
+  private record Field(String name, FieldShape shape, int index) {}
 
   /**
    * Opens a file.
@@ -47,31 +48,35 @@ final class ParquetRows implements FileRows {
     } catch (IOException | RuntimeException e) {
       throw ParquetFormat.damaged(file, e);
     }
-    List<SchemaNode> known = reader.getFileSchema().getRootNode().children();
-    for (int place : places) {
-      fields.add(place < 0 ? null : known.get(place));
-    }
-    String[] names =
-        Arrays.stream(wanted)
-            .mapToObj(fields::get)
-            .filter(Objects::nonNull)
-            .map(SchemaNode::name)
-            .distinct()
-            .toArray(String[]::new);
-    this.total = reader.getFileMetaData().numRows();
-    this.rows = open(names);
-  }
-
-  private RowReader open(String[] names) {
+    this.total = PageChain.rows(reader.getFileMetaData());
     try {
-      // The library takes a name with a dot for the path to a nested field.
-      return names.length == 0 || String.join("", names).contains(".")
-          ? reader.rowReader()
-          : reader.buildRowReader().projection(ColumnProjection.columns(names)).build();
-    } catch (RuntimeException e) {
+      this.rows = open(places, wanted);
+    } catch (IOException | RuntimeException e) {
       closeReader();
       throw ParquetFormat.damaged(file, e);
     }
+  }
+
+  private RowReader open(List<Integer> places, int[] wanted) throws IOException {
+    List<SchemaNode> known = reader.getFileSchema().getRootNode().children();
+    List<String> names = known.stream().map(SchemaNode::name).toList();
+    List<Integer> present =
+        Arrays.stream(wanted).boxed().filter(column -> places.get(column) >= 0).distinct().toList();
+    // The library selects by name, and takes a name with a dot for the path to a nested field.
+    boolean all =
+        present.isEmpty()
+            || Set.copyOf(names).size() < names.size()
+            || names.stream().anyMatch(name -> name.isEmpty() || name.contains("."));
+    String[] selected = new String[present.size()];
+    for (int i = 0; i < selected.length; i++) {
+      int place = places.get(present.get(i));
+      selected[i] = names.get(place);
+      fields.put(
+          present.get(i), new Field(selected[i], FieldShape.of(known.get(place)), all ? place : i));
+    }
+    return all
+        ? reader.rowReader()
+        : reader.buildRowReader().projection(ColumnProjection.columns(selected)).build();
   }
 
   @Override
@@ -82,7 +87,7 @@ final class ParquetRows implements FileRows {
         read++;
         return true;
       }
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       throw ParquetFormat.damaged(file, e);
     }
     // The library ends the rows early, without an error, when its thread is interrupted.
@@ -98,55 +103,41 @@ final class ParquetRows implements FileRows {
   }
 
   @Override
-  public void append(int field, ColumnBuilder column) {
-    Object value = value(field, column.type());
+  public void append(int position, ColumnBuilder column) {
+    Field field = fields.get(position);
+    if (field == null) {
+      BoxedValues.append(column, null);
+      return;
+    }
     try {
+      Object value =
+          ParquetValues.of(field.shape(), rows.getRawValue(field.index()), column.type());
       BoxedValues.append(column, values.toLayout(value, column.type()));
     } catch (DatabaseException e) {
-      throw unfit(Objects.requireNonNull(fields.get(field)), column.type(), e);
+      throw unfit(field, column.type(), e);
+    } catch (IOException | RuntimeException e) {
+      throw ParquetFormat.damaged(file, e);
     }
   }
 
   /** A failed conversion is a fault of the file's data, so the error names its place and type. */
-  private DatabaseException unfit(SchemaNode field, DataType wanted, DatabaseException cause) {
+  private DatabaseException unfit(Field field, DataType wanted, DatabaseException cause) {
     String place = "row %s of %s, column %s: ".formatted(read, file.name(), field.name());
     return cause.state() == SqlState.CANNOT_COERCE
         ? new DatabaseException(
             SqlState.BAD_COPY_FILE_FORMAT,
             place
                 + "%s cannot be read as %s; convert it in a query of read_parquet"
-                    .formatted(ParquetTypes.of(field), wanted),
+                    .formatted(field.shape().type(), wanted),
             cause)
         : new DatabaseException(cause.state(), place + cause.getMessage(), cause);
-  }
-
-  private @Nullable Object value(int field, DataType type) {
-    SchemaNode node = fields.get(field);
-    try {
-      if (node == null || rows.isNull(node.name())) {
-        return null;
-      }
-      return isEndOfDay(node)
-          ? "24:00:00"
-          : ParquetValues.of(node, rows.getValue(node.name()), type);
-    } catch (RuntimeException e) {
-      throw ParquetFormat.damaged(file, e);
-    }
-  }
-
-  /** The library reads times as LocalTime, which ends before 24:00. */
-  private boolean isEndOfDay(SchemaNode node) {
-    return node instanceof SchemaNode.PrimitiveNode column
-        && column.logicalType() instanceof LogicalType.TimeType time
-        && time.unit() == LogicalType.TimeUnit.MICROS
-        && rows.getLong(node.name()) == DateTimes.MICROS_PER_DAY;
   }
 
   @Override
   public void close() {
     try {
       rows.close(); // tells again of damage that was found
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       throw ParquetFormat.damaged(file, e);
     } finally {
       closeReader();

@@ -3,8 +3,7 @@
  * Writing: flat columns and lists, plainly encoded, compressed with Zstandard. Source: the format's
  * own specification, parquet.thrift of Apache Parquet 2.
  *
- * <p>The format's own Java library needs Hadoop. Hardwood has no dependencies, and its writer can
- * replace ours once it is released.
+ * <p>The format's own Java library needs Hadoop. Hardwood has no dependencies.
  *
  * <p>Internal: not part of the public API.
  */

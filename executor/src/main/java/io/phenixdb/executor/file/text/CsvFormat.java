@@ -38,7 +38,11 @@ public final class CsvFormat implements FileFormat {
   @Override
   public Set<FileOption> options() {
     return EnumSet.complementOf(
-        EnumSet.of(FileOption.FORMAT, FileOption.FORCE_QUOTE, FileOption.FILE_NAME));
+        EnumSet.of(
+            FileOption.FORMAT,
+            FileOption.FORCE_QUOTE,
+            FileOption.FILE_NAME,
+            FileOption.HIVE_PARTITIONING));
   }
 
   @Override

@@ -51,6 +51,8 @@ public enum FileOption {
   COMPRESSION("compression"),
   /** Whether a column tells the file that a row comes from. */
   FILE_NAME("filename"),
+  /** Whether folders named {@code key=value} give columns. */
+  HIVE_PARTITIONING("hive_partitioning"),
   /** Whether files may lack columns that others have. */
   UNION_BY_NAME("union_by_name"),
   /** Whether records may lack fields at their end, which are NULL then. */
