@@ -100,6 +100,24 @@ class LearnedEdgesTest extends LearningDatabase {
   }
 
   @Test
+  void aLaterStatementOfATransactionUsesTheEdgesThatItSees() {
+    create();
+    try (Session other = database.connect("me")) {
+      run(session, "BEGIN ISOLATION LEVEL READ COMMITTED");
+      read(4);
+      run(other, "INSERT INTO note VALUES (6, 'f')");
+      run(other, "INSERT INTO knows VALUES (6, 4, 6)");
+      read(6);
+      run(session, "INSERT INTO note VALUES (7, 'g')");
+      run(session, "INSERT INTO knows VALUES (7, 4, 7), (8, 7, 1)");
+      read(7, 1);
+      run(session, "COMMIT");
+    }
+    assertEquals(1, database.engine().learnFromReads(), "4 to 6; 1 came from 7, not from 4");
+    assertEquals(1.5 / 2, probability(4, 6), 1e-4);
+  }
+
+  @Test
   void theLastReadsBeforeClosingAreLearned() {
     create();
     read(1, 3);

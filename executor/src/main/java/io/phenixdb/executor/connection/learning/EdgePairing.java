@@ -14,15 +14,12 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
-import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
 import io.phenixdb.storage.index.pgm.Expansion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
-import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -52,27 +49,19 @@ final class EdgePairing {
   private final GraphReader reader;
   private final EdgeFilter outgoing;
   private final EdgeFilter incoming;
-  private final SequencedSet<UsedEdge> used = new LinkedHashSet<>();
-  private final Set<MissingEdge> missing = new LinkedHashSet<>();
+  private final List<UsedEdge> used = new ArrayList<>();
+  private final List<MissingEdge> missing = new ArrayList<>();
   private final Expansion found = new Expansion(2);
   private int looks;
 
   EdgePairing(
-      PropertyGraphDefinition graph,
-      Map<Long, TracedPlan.Policy> policies,
-      ExecutionContext execution) {
-    this.graph = graph;
+      GraphSnapshot snapshot, Map<Long, TracedPlan.Policy> policies, ExecutionContext execution) {
+    this.graph = snapshot.graph();
     this.policies = policies;
     this.execution = execution;
-    this.reader = execution.transaction().read(graph);
-    List<Integer> tables = new ArrayList<>();
-    for (int table = 0; table < graph.edgeTables().size(); table++) {
-      if (graph.edgeTables().get(table).isLearned()) {
-        tables.add(table);
-      }
-    }
-    this.outgoing = new EdgeFilter(tables, Direction.OUT, Map.of());
-    this.incoming = outgoing.reversed();
+    this.reader = snapshot.reader();
+    this.outgoing = snapshot.outgoing();
+    this.incoming = snapshot.incoming();
   }
 
   /**
@@ -102,8 +91,16 @@ final class EdgePairing {
         execution.statementStart().toEpochMilli(),
         reader.vertexIdSpace(),
         own,
-        used.size() == 1 ? List.of(used.getFirst()) : List.copyOf(used),
-        missing.isEmpty() ? List.of() : List.copyOf(missing));
+        distinct(used),
+        distinct(missing));
+  }
+
+  private static <T> List<T> distinct(List<T> edges) {
+    return switch (edges.size()) {
+      case 0 -> List.of();
+      case 1 -> List.of(edges.getFirst());
+      default -> List.copyOf(new LinkedHashSet<>(edges));
+    };
   }
 
   private void useAllBetween(int[] vertices) {

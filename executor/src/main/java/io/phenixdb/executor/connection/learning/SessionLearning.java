@@ -3,8 +3,10 @@ package io.phenixdb.executor.connection.learning;
 import io.phenixdb.executor.connection.learning.NamedContexts.Key;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.transaction.TransactionEffects;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.engine.EdgeLearning;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +34,9 @@ public final class SessionLearning {
   private String lastOwner = "";
   private volatile boolean reassigned;
   private @Nullable Known last;
+
+  /** That of the latest pending read. */
+  private @Nullable GraphSnapshot snapshot;
 
   private record Known(List<String> owner, String context, Reader reader) {}
 
@@ -83,11 +88,19 @@ public final class SessionLearning {
                 scope,
                 new Key(identity, graph.id()),
                 vertices,
-                new EdgePairing(graph, plan.policies(), execution));
+                new EdgePairing(
+                    snapshot(graph, execution.transaction()), plan.policies(), execution));
           } catch (DatabaseException e) {
             // The query has succeeded. A policy of another table or a lost shard must not fail it.
           }
         });
+  }
+
+  private GraphSnapshot snapshot(PropertyGraphDefinition graph, Transaction transaction) {
+    if (pending.isEmpty() || snapshot == null || !snapshot.isCurrent(graph, transaction)) {
+      snapshot = GraphSnapshot.of(graph, transaction);
+    }
+    return snapshot;
   }
 
   private void learn(Scope scope, Key key, List<Vertex> vertices, EdgePairing pairing) {
@@ -147,6 +160,7 @@ public final class SessionLearning {
     @Override
     public void end() {
       pending.removeLast();
+      snapshot = null;
     }
   }
 }

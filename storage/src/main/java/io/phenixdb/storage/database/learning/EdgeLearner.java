@@ -167,7 +167,8 @@ public final class EdgeLearner implements EdgeLearning {
 
   private void prefetch(PropertyGraphDefinition graph, List<Reading> read) {
     try (Transaction transaction = transactions.begin(true)) {
-      if (graph.equals(transaction.catalog().graph(graph.name()))) {
+      if (graph.equals(transaction.catalog().graph(graph.name()))
+          && NeighbourPrefetch.canHelp(transaction, graph)) {
         read.reversed().forEach(new NeighbourPrefetch(transaction, graph)::around);
       }
       transaction.commit();

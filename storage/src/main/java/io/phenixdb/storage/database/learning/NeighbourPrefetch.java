@@ -1,7 +1,10 @@
 package io.phenixdb.storage.database.learning;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.EdgeLearning;
 import io.phenixdb.storage.engine.Transaction;
@@ -19,7 +22,8 @@ import java.util.stream.IntStream;
 
 /**
  * Reads the rows that learned edge tables lead to from vertices that were just read, so that the
- * caches hold them. An instance serves one step of the learner, and is confined to its thread.
+ * block cache holds those that are COLD. An instance serves one step of the learner, and is
+ * confined to its thread.
  */
 final class NeighbourPrefetch {
   /** More edges than these say little about the next read. */
@@ -45,6 +49,14 @@ final class NeighbourPrefetch {
                 .filter(table -> graph.edgeTables().get(table).isLearned())
                 .boxed()
                 .toArray(Integer[]::new));
+  }
+
+  /** Whether a vertex table of a graph has COLD rows. Other rows are read without a fetch. */
+  static boolean canHelp(Transaction transaction, PropertyGraphDefinition graph) {
+    return graph.vertexTables().stream()
+        .map(vertices -> requireNonNull(transaction.catalog().table(vertices.tableId())))
+        .flatMap(table -> transaction.read(table).tierUsage().stream())
+        .anyMatch(usage -> usage.place().tier() == Tier.COLD);
   }
 
   void around(EdgeLearning.Reading reading) {

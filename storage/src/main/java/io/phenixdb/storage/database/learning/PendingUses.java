@@ -9,6 +9,7 @@ import io.phenixdb.storage.index.pgm.EdgeUse;
 import io.phenixdb.storage.index.pgm.HalfLives;
 import io.phenixdb.storage.table.learned.EdgeCounts;
 import io.phenixdb.storage.table.search.CountKey;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -73,15 +74,23 @@ final class PendingUses {
   private void write(Turn turn, List<Use> some, Map<Long, Integer> predicted, long nowMillis) {
     EdgeCounts counts = turn.counts();
     TableReader edges = turn.transaction().read(counts.edges());
-    List<Use> standing = some.stream().filter(use -> edges.visible(use.rowId)).toList();
-    long[] rows = standing.stream().mapToLong(Use::rowId).toArray();
-    counts.put(halfLives(turn.learned(nowMillis), rows, predicted, nowMillis));
+    long[] rows = new long[some.size()];
+    List<Use> standing = new ArrayList<>(some.size());
+    for (Use use : some) {
+      if (edges.visible(use.rowId)) {
+        rows[standing.size()] = use.rowId;
+        standing.add(use);
+      }
+    }
+    long[] used = Arrays.copyOf(rows, standing.size());
     counts.tryChange(
-        rows, (i, before) -> before.used(standing.get(i).times, standing.get(i).lastMillis));
+        used,
+        (i, before) -> before.used(standing.get(i).times, standing.get(i).lastMillis),
+        halfLives(turn.learned(nowMillis), used, predicted, nowMillis));
     // A later deletion of an edge waits for the lock of its count. An earlier one is seen here.
     // A lock of the edge itself would make transactions fail that update it above READ COMMITTED.
     writes.read(now -> {
-      if (!Arrays.stream(rows).allMatch(now.transaction().read(counts.edges())::visible)) {
+      if (!Arrays.stream(used).allMatch(now.transaction().read(counts.edges())::visible)) {
         throw LearnerWrites.busy();
       }
     });

@@ -88,30 +88,40 @@ public final class EdgeCounts {
    * @param change gets the position of an edge and what is remembered of it
    */
   public void change(long[] edgeRows, BiFunction<Integer, EdgeUse, EdgeUse> change) {
-    change(edgeRows, change, this::lock);
+    change(edgeRows, change, Map.of(), this::lock);
   }
 
   /**
    * As {@link #change}, but the keys are locked only by the writes, which saves their lookups. A
    * count that another transaction has inserted meanwhile gives 23505.
+   *
+   * @param others further rows, which are written in the same batches
    */
-  public void tryChange(long[] edgeRows, BiFunction<Integer, EdgeUse, EdgeUse> change) {
-    change(edgeRows, change, some -> LearnedRows.find(transaction.read(learned), some));
+  public void tryChange(
+      long[] edgeRows,
+      BiFunction<Integer, EdgeUse, EdgeUse> change,
+      Map<CountKey, EdgeUse> others) {
+    change(edgeRows, change, others, some -> LearnedRows.find(transaction.read(learned), some));
   }
 
   private void change(
       long[] edgeRows,
       BiFunction<Integer, EdgeUse, EdgeUse> change,
+      Map<CountKey, EdgeUse> others,
       Function<List<@Nullable CountKey>, long[]> finder) {
     Batch ends = ends(edgeRows);
     List<@Nullable CountKey> all = keys.of(ends);
+    all.addAll(others.keySet());
     long[] rows = finder.apply(all);
-    EdgeUse[] before = LearnedRows.read(transaction.read(learned), keys, ends, rows);
-    Map<CountKey, EdgeUse> added = new LinkedHashMap<>();
+    EdgeUse[] before =
+        LearnedRows.read(
+            transaction.read(learned), keys, ends, Arrays.copyOf(rows, edgeRows.length));
+    Map<CountKey, EdgeUse> added = LinkedHashMap.newLinkedHashMap(rows.length);
     Map<CountKey, EdgeUse> updated = LinkedHashMap.newLinkedHashMap(rows.length);
     for (int i = 0; i < rows.length; i++) {
       if (all.get(i) instanceof CountKey key) {
-        EdgeUse after = change.apply(i, before[i]);
+        EdgeUse after =
+            i < before.length ? change.apply(i, before[i]) : requireNonNull(others.get(key));
         if (rows[i] == TableReader.NO_ROW) {
           added.putIfAbsent(key, after);
         } else if (updated.putIfAbsent(key, after) == null) {

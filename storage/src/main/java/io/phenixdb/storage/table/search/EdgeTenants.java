@@ -40,15 +40,24 @@ final class EdgeTenants {
     this.secured = anySecured;
   }
 
+  /** Whether the edges or their ends have a tenant column. */
+  boolean haveColumn() {
+    return keys.tenantPosition() >= 0 || !ends.isEmpty();
+  }
+
+  /** The tenants of a number of edges, if they do not {@link #haveColumn}. */
+  long[] withoutColumn(int edges) {
+    long[] tenants = new long[edges];
+    Arrays.fill(tenants, secured ? LearnedEdges.UNKNOWN_TENANT : LearnedEdges.ONLY_TENANT);
+    return tenants;
+  }
+
   /** The tenants of edges with some {@link EdgeKeys#ends}. */
   long[] of(Batch edges) {
     if (keys.tenantPosition() >= 0) {
       return EdgeKeys.hashes(edges.column(keys.tenantPosition()));
     }
-    long[] tenants = new long[edges.size()];
-    if (ends.isEmpty()) {
-      Arrays.fill(tenants, secured ? LearnedEdges.UNKNOWN_TENANT : LearnedEdges.ONLY_TENANT);
-    }
+    long[] tenants = haveColumn() ? new long[edges.size()] : withoutColumn(edges.size());
     for (End end : ends) {
       int[] vertices = new int[tenants.length];
       Arrays.setAll(

@@ -184,6 +184,13 @@ final class GraphMaintainer implements GraphIndex {
     return tableIds;
   }
 
+  /** Reading a long tail of edges costs a cache miss for each, so it is merged at once. */
+  @Override
+  public void load(Runnable rows) {
+    rows.run();
+    maintain();
+  }
+
   @Override
   public void rowsCommitted(long tableId, long[] rowIds, Batch rows) {
     denseGraphs.clear();

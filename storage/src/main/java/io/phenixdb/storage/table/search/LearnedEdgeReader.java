@@ -237,7 +237,9 @@ final class LearnedEdgeReader implements LearnedEdges {
 
   @Override
   public long[] tenants(long[] edgeRows) {
-    return tenants.of(keys.ends(edges, edgeRows));
+    return tenants.haveColumn()
+        ? tenants.of(keys.ends(edges, edgeRows))
+        : tenants.withoutColumn(edgeRows.length);
   }
 
   @Override
