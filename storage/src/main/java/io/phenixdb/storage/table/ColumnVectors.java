@@ -144,6 +144,13 @@ public final class ColumnVectors implements TableVectors {
     return store.find(rowId) instanceof TableStore.Place place && needsFetch(place.block());
   }
 
+  @Override
+  public @Nullable Object coldBlock(long rowId) {
+    return store.find(rowId) instanceof TableStore.Place place && place.block().tier() == Tier.COLD
+        ? place.block()
+        : null;
+  }
+
   private boolean needsFetch(RowBlock block) {
     return block.tier() == Tier.COLD && !block.isResident(column.ids());
   }

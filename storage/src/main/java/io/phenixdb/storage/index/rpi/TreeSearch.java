@@ -1,29 +1,27 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.rpi.ColdCandidates.Candidate;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.FreshSlots;
 import io.phenixdb.storage.index.vector.IndexSpace;
-import io.phenixdb.storage.index.vector.KeySelection;
 import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.RowRanker;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorStore;
 import io.phenixdb.storage.kernel.VectorKernels;
-import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One search of a version of the tree. It routes to the leaves and scans their codes, nearest
  * centroid first. Candidates that an optimistic estimate does not rule out pass the batch filter,
- * if there is one, and are ranked exactly in batches. Reused between searches; confined to one
- * thread.
+ * if there is one, and are ranked exactly in batches, or as {@link ColdCandidates}. Reused between
+ * searches; confined to one thread.
  */
 final class TreeSearch {
   private static final int BLOCK = VectorKernels.BLOCK;
-
-  /** Leaves in which rows for a first bound are looked for at most. */
-  private static final int SEED_LEAVES = 32;
 
   /** Candidates for each row that is ranked for a first bound. */
   private static final int SEED_CHOICE = 2;
@@ -40,13 +38,14 @@ final class TreeSearch {
   /** The same under a filter, which may leave rows far from the query alone. */
   private static final int PATIENCE_UNDER_FILTER = 5;
 
+  /** Codes cost little beside COLD blocks, so more leaves make up for the blocks left unread. */
+  private static final int COLD_LEAVES = 2;
+
   /** Rows about which a batch filter is asked, for each row that is wanted and accepted. */
   private static final int ASKED_FOR_EACH = 3;
 
   /** Rows about which a batch filter is asked together. */
   private static final int ASKED_TOGETHER = 256;
-
-  private static final int POSITION_BITS = 24;
 
   /** How a pass ended. */
   enum Outcome {
@@ -73,20 +72,13 @@ final class TreeSearch {
   /** Which vectors of each block of a leaf look near enough. */
   private long[] near = new long[8];
 
-  /** Vectors of the first leaves by how near they look. */
-  private long[] seeds = new long[512];
-
-  private int seedCount;
-
-  /** Which vectors of the first leaves have been ranked: a bit each, by leaf. */
-  private final long[][] seeded = new long[SEED_LEAVES][0];
-
-  /** Leaves that {@link #seeded} tells about. */
-  private int seedLeaves;
-
+  private final Seeds seeds = new Seeds();
   private final PendingRows pending = new PendingRows();
   private final RowRanker ranker;
   private int rankedTogether;
+
+  /** Null if no row is COLD, or if a batch filter has to be asked about each candidate. */
+  private @Nullable ColdCandidates cold;
 
   /** Leaves up to the last one that had a row among the nearest so far. */
   private int useful;
@@ -148,8 +140,12 @@ final class TreeSearch {
    */
   Outcome search(TreeState state, SearchGoal goal, SearchEffort effort, LeafNeed need) {
     pending.clear();
-    seedLeaves = 0;
+    seeds.clear();
     useful = 0;
+    cold =
+        goal.asked() == null && store.vectors().access() == TableVectors.Access.BLOCKS
+            ? new ColdCandidates(goal.nearest().limit(), effort.slack())
+            : null;
     if (goal.asked() == null) {
       offerFresh(state.fresh(), goal);
     }
@@ -162,6 +158,7 @@ final class TreeSearch {
     }
     Outcome outcome = scan(leaves, goal, effort, need);
     routing.clear();
+    cold = null;
     return outcome;
   }
 
@@ -194,24 +191,21 @@ final class TreeSearch {
     if (batches) {
       wanted = (long) Math.ceil(wanted / goal.share());
     }
-    seedCount = 0;
-    int places = Math.min(leaves, SEED_LEAVES);
-    while (seedLeaves < places && seedCount < wanted * SEED_CHOICE) {
-      collectSeeds(seedLeaves++, askFirst ? filter : RowFilter.ALL);
+    int places = Math.min(leaves, Seeds.MAX_LEAVES);
+    while (seeds.leaves() < places && seeds.count() < wanted * SEED_CHOICE) {
+      collectSeeds(seeds.leaves(), askFirst ? filter : RowFilter.ALL);
     }
-    int count = (int) Math.min(wanted, seedCount);
-    KeySelection.smallest(seeds, seedCount, count);
-    for (int i = 0; i < count; i++) {
-      int place = (int) seeds[i] >> POSITION_BITS;
-      int position = (int) seeds[i] & (1 << POSITION_BITS) - 1;
-      seeded[place][position >> 6] |= 1L << position;
+    seeds.choose(wanted);
+    for (int i = 0; i < seeds.count(); i++) {
+      int place = seeds.place(i);
+      int position = seeds.position(i);
       if (batches) {
         offer(routing.leaf(place), position, place, goal);
         continue;
       }
       useful = i < nearest.limit() ? Math.max(useful, place + 1) : useful;
       if (askFirst || accepts(routing.leaf(place), position, filter)) {
-        pending.add(routing.leaf(place), position, -1);
+        enqueue(routing.leaf(place), position, place, -1);
       }
     }
     settle(goal);
@@ -219,23 +213,14 @@ final class TreeSearch {
 
   private void collectSeeds(int place, RowFilter filter) {
     Leaf leaf = routing.leaf(place);
-    int capacity = leaf.slopes().length;
-    if (seeds.length < seedCount + capacity) {
-      seeds = Arrays.copyOf(seeds, Math.max(2 * seeds.length, seedCount + capacity));
-    }
-    if (seeded[place].length < capacity / BLOCK) {
-      seeded[place] = new long[capacity / BLOCK];
-    } else {
-      Arrays.fill(seeded[place], 0);
-    }
+    seeds.addLeaf(leaf);
     float base = routing.squaredDistance(place);
     for (int start = 0, block = 0; start < leaf.count(); start += BLOCK, block++) {
       query.scan(leaf, block, 0, Float.NaN, estimates);
       int count = Math.min(BLOCK, leaf.count() - start);
       for (int i = 0; i < count; i++) {
         if (accepts(leaf, start + i, filter)) {
-          int index = place << POSITION_BITS | start + i;
-          seeds[seedCount++] = KeySelection.key(base + estimates[i], index);
+          seeds.add(start + i, base + estimates[i]);
         }
       }
     }
@@ -257,8 +242,12 @@ final class TreeSearch {
         if (place == needed) {
           needed = Math.max(needed, need.leaves(acceptance()));
         }
-        if (place >= needed && place >= patience * useful && goal.nearest().complete()) {
-          return Outcome.ENOUGH;
+        int least = metCold() ? COLD_LEAVES * needed : 0;
+        if (place >= Math.max(needed, least) && place >= patience * useful) {
+          settleCold(goal);
+          if (place >= patience * useful && goal.nearest().complete()) {
+            return Outcome.ENOUGH;
+          }
         }
       }
       if (asksTooMuch(goal)) {
@@ -268,10 +257,11 @@ final class TreeSearch {
         leaves = routing.more(image);
         if (place == leaves) {
           settle(goal);
+          settleCold(goal);
           return place >= needed ? Outcome.ENOUGH : Outcome.TOO_NARROW;
         }
       }
-      scan(place, effort.slack(), goal);
+      scan(place, effort.slack() + (metCold() ? ColdCandidates.EXTRA_SLACK : 0), goal);
     }
   }
 
@@ -287,8 +277,8 @@ final class TreeSearch {
     float centroidDistance = routing.squaredDistance(place);
     int count = leaf.count();
     float lift = slack * (float) Math.sqrt(centroidDistance) * leaf.relativeError();
-    float threshold =
-        space.squaredDistance(goal.nearest().bound(), goal.ranking()) - centroidDistance;
+    float bound = cold == null ? bound(goal) : Math.min(bound(goal), (float) cold.guessedBound());
+    float threshold = bound - centroidDistance;
     int blocks = (count + BLOCK - 1) / BLOCK;
     if (near.length < blocks) {
       near = new long[2 * blocks];
@@ -303,7 +293,7 @@ final class TreeSearch {
       near[block] = query.scan(leaf, block, lift, threshold, estimates);
     }
     for (int block = 0; block < blocks; block++) {
-      long candidates = place < seedLeaves ? near[block] & ~seeded[place][block] : near[block];
+      long candidates = near[block] & ~seeds.chosen(place, block);
       for (long rest = candidates; rest != 0; rest &= rest - 1) {
         int position = block * BLOCK + Long.numberOfTrailingZeros(rest);
         if (position >= count) {
@@ -349,15 +339,59 @@ final class TreeSearch {
             ? accepts(leaf, position, goal.filter())
             : goal.filter().accepts(leaf.rowIds()[position]);
     if (counts) {
-      pending.add(leaf, position, place);
+      enqueue(leaf, position, place, place);
     }
   }
 
-  /** Ranks the rows that wait, if there is a filter to ask after having asked it. */
-  private void settle(SearchGoal goal) {
+  /**
+   * Adds a vector to those that wait.
+   *
+   * @param counted the place that was of use if its row is among the nearest
+   */
+  private void enqueue(Leaf leaf, int position, int place, int counted) {
+    long rowId = leaf.rowIds()[position];
+    if (cold == null || !(store.vectors().coldBlock(rowId) instanceof Object block)) {
+      pending.add(leaf, position, counted);
+      return;
+    }
+    float centroidDistance = routing.squaredDistance(place);
+    query.scan(leaf, position / BLOCK, 0, Float.NaN, estimates);
+    float estimate = centroidDistance + estimates[position % BLOCK];
+    float error =
+        Math.abs(leaf.slopes()[position])
+            * (float) Math.sqrt(centroidDistance)
+            * leaf.relativeError();
+    if (cold.add(block, new Candidate(rowId, leaf.slots()[position], counted, estimate, error))) {
+      useful = Math.max(useful, counted + 1);
+    }
+  }
+
+  private boolean metCold() {
+    return cold != null && !cold.isEmpty();
+  }
+
+  /** The squared distance of the k-th row so far. */
+  private float bound(SearchGoal goal) {
+    return goal.nearest().complete()
+        ? space.squaredDistance(goal.nearest().bound(), goal.ranking())
+        : Float.POSITIVE_INFINITY;
+  }
+
+  private void settleCold(SearchGoal goal) {
+    while (cold != null && cold.takeRound(bound(goal), pending)) {
+      cold.found(settle(goal));
+    }
+  }
+
+  /**
+   * Ranks the rows that wait, if there is a filter to ask after having asked it.
+   *
+   * @return how many of them are among the nearest so far
+   */
+  private int settle(SearchGoal goal) {
     int count = pending.count();
     if (count == 0) {
-      return;
+      return 0;
     }
     BatchFilter asked = goal.asked();
     if (asked != null) {
@@ -371,6 +405,11 @@ final class TreeSearch {
       rank(pending.rowId(i), pending.slot(i), pending.place(i), ranks[i], goal);
     }
     pending.clear();
+    int near = 0;
+    for (int i = 0; cold != null && i < count; i++) {
+      near += ranks[i] <= goal.nearest().bound() ? 1 : 0;
+    }
+    return near;
   }
 
   private void rank(long rowId, int slot, int place, double rank, SearchGoal goal) {

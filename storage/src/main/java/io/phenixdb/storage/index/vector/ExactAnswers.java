@@ -20,7 +20,7 @@ public final class ExactAnswers {
     List<NearestRows> nearest =
         questions.stream().map(each -> new NearestRows(each.count())).toList();
     VectorTile tile = new VectorTile(store, queries.getFirst());
-    long[] rowIds = store.rowIds().toArray();
+    long[] rowIds = store.vectors().inReadingOrder(store.rowIds()).toArray();
     for (int from = 0; from < rowIds.length; from += VectorTile.ROWS) {
       int count = tile.read(rowIds, from);
       for (int query = 0; query < queries.size(); query++) {

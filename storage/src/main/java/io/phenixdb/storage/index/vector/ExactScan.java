@@ -48,12 +48,15 @@ final class ExactScan {
 
   /** Scans distinct rows, and skips those that the store does not hold. */
   VectorMatches over(LongStream rowIds) {
-    rowIds.forEach(rowId -> {
-      batch[pending++] = rowId;
-      if (pending == BATCH) {
-        flush();
-      }
-    });
+    store
+        .vectors()
+        .inReadingOrder(rowIds)
+        .forEach(rowId -> {
+          batch[pending++] = rowId;
+          if (pending == BATCH) {
+            flush();
+          }
+        });
     flush();
     return found.drain(ranking, ranked, ranked);
   }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.stream.LongStream;
 
 /**
  * Temporary copies of some vectors outside the heap, for work that reads them in random order while
@@ -15,7 +16,8 @@ final class StagedVectors {
   private final int dimension;
 
   /** Reads rows, whose ids ascend. */
-  StagedVectors(TableVectors table, int dimension, long[] rowIds) throws IOException {
+  StagedVectors(TableVectors table, int dimension, long[] ascending) throws IOException {
+    long[] rowIds = table.inReadingOrder(LongStream.of(ascending)).toArray();
     this.dimension = dimension;
     this.copies = ScratchFiles.allocate(start(rowIds.length));
     float[] batch = new float[Long.SIZE * dimension];

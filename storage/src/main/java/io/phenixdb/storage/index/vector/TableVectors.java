@@ -1,5 +1,12 @@
 package io.phenixdb.storage.index.vector;
 
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
 /** Reads the vectors of an index by row id. Thread-safe. */
 public interface TableVectors {
   /** What it costs to read a single vector. */
@@ -34,6 +41,33 @@ public interface TableVectors {
   /** Whether reading a row would fetch a block from the COLD tier. */
   default boolean needsFetch(long rowId) {
     return false;
+  }
+
+  /** An object that the rows of one COLD block share, cached or not; null in another tier. */
+  default @Nullable Object coldBlock(long rowId) {
+    return null;
+  }
+
+  /**
+   * The same rows, with those of each COLD block together. In the order of their ids, the rows of a
+   * clustered table would fetch a block again and again.
+   */
+  default LongStream inReadingOrder(LongStream rowIds) {
+    if (access() != Access.BLOCKS) {
+      return rowIds;
+    }
+    Map<@Nullable Object, LongStream.Builder> byBlock = new IdentityHashMap<>();
+    List<LongStream.Builder> blocks = new ArrayList<>();
+    rowIds.forEachOrdered(rowId ->
+        byBlock
+            .computeIfAbsent(
+                coldBlock(rowId),
+                _ -> {
+                  blocks.add(LongStream.builder());
+                  return blocks.getLast();
+                })
+            .add(rowId));
+    return blocks.stream().flatMapToLong(LongStream.Builder::build);
   }
 
   default Access access() {

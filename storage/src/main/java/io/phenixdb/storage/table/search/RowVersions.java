@@ -5,6 +5,7 @@ import io.phenixdb.storage.index.vector.RowNumbers;
 import io.phenixdb.storage.index.vector.TableVectors;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of a row that share one entry of a vector index, because updates have left the
@@ -166,6 +167,11 @@ final class RowVersions {
       @Override
       public boolean needsFetch(long key) {
         return table.needsFetch(latest(key));
+      }
+
+      @Override
+      public @Nullable Object coldBlock(long key) {
+        return table.coldBlock(latest(key));
       }
 
       @Override
