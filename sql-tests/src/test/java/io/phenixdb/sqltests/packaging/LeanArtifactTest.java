@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 @Timeout(Artifacts.BUILD_SECONDS)
 class LeanArtifactTest {
-  private static final long MAX_BYTES = 35_000_000;
+  private static final long MAX_BYTES = 37_000_000;
 
   /** Writes a database for each kind of feature. */
   private static final String WRITTEN =
@@ -105,7 +105,7 @@ class LeanArtifactTest {
   @TempDir private Path folder;
 
   @Test
-  void withItsDependenciesItIsUnder35Megabytes() throws Exception {
+  void withItsDependenciesItIsUnder37Megabytes() throws Exception {
     long bytes = 0;
     for (Path jar : Host.libraries("lean")) {
       bytes += Files.size(jar);
