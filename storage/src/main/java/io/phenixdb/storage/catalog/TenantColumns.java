@@ -24,17 +24,20 @@ public final class TenantColumns {
   /** The name of the table option that declares the column. */
   public static final String OPTION = "tenant_column";
 
-  private static final String NAME = "(?:\"(?:[^\"]|\"\")++\"|[\\p{L}_][\\p{L}\\p{N}_$]*+)";
-  private static final String COLUMN =
-      "(?:CAST\\()?(?:%1$s\\.)*(%1$s)(?: AS [^()]+(?:\\([^()]*\\))?\\))?".formatted(NAME);
-  private static final String SESSION =
-      ".*\\b(?:current_setting\\(|(?:CURRENT_USER|SESSION_USER|CURRENT_ROLE|USER)\\b).*";
-  private static final Pattern COLUMN_FIRST =
-      Pattern.compile("\\(*" + COLUMN + " (?:=|IN|IS NOT DISTINCT FROM) " + SESSION);
-  private static final Pattern COLUMN_LAST =
-      Pattern.compile("(?!\\(*NOT )" + SESSION + " (?:=|IS NOT DISTINCT FROM) " + COLUMN + "\\)*");
-  private static final Pattern TOKEN =
-      Pattern.compile("'(?:[^']|'')*+'|" + NAME + "|.", Pattern.DOTALL);
+  /** Compiled when the first policy is read, which most programs never do. */
+  private static final class Patterns {
+    private static final String NAME = "(?:\"(?:[^\"]|\"\")++\"|[\\p{L}_][\\p{L}\\p{N}_$]*+)";
+    private static final String COLUMN =
+        "(?:CAST\\()?(?:%1$s\\.)*(%1$s)(?: AS [^()]+(?:\\([^()]*\\))?\\))?".formatted(NAME);
+    private static final String SESSION =
+        ".*\\b(?:current_setting\\(|(?:CURRENT_USER|SESSION_USER|CURRENT_ROLE|USER)\\b).*";
+    static final Pattern COLUMN_FIRST =
+        Pattern.compile("\\(*" + COLUMN + " (?:=|IN|IS NOT DISTINCT FROM) " + SESSION);
+    static final Pattern COLUMN_LAST =
+        Pattern.compile(
+            "(?!\\(*NOT )" + SESSION + " (?:=|IS NOT DISTINCT FROM) " + COLUMN + "\\)*");
+    static final Pattern TOKEN = Pattern.compile("'(?:[^']|'')*+'|" + NAME + "|.", Pattern.DOTALL);
+  }
 
   private TenantColumns() {}
 
@@ -102,7 +105,8 @@ public final class TenantColumns {
     Stream.Builder<String> all = Stream.builder();
     StringBuilder current = new StringBuilder();
     int skippedDepth = 0;
-    for (String token : TOKEN.matcher(condition).results().map(MatchResult::group).toList()) {
+    for (String token :
+        Patterns.TOKEN.matcher(condition).results().map(MatchResult::group).toList()) {
       if (skippedDepth > 0) {
         skippedDepth += token.equals("(") ? 1 : token.equals(")") ? -1 : 0;
       } else if (token.equals("FROM") && !current.toString().endsWith("DISTINCT ")) {
@@ -118,7 +122,7 @@ public final class TenantColumns {
   }
 
   private static Optional<String> comparedColumn(String comparison) {
-    return Stream.of(COLUMN_FIRST, COLUMN_LAST)
+    return Stream.of(Patterns.COLUMN_FIRST, Patterns.COLUMN_LAST)
         .map(pattern -> pattern.matcher(comparison))
         .filter(Matcher::matches)
         .map(match -> match.group(1))

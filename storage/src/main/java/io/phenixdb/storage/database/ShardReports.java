@@ -30,6 +30,9 @@ final class ShardReports {
   /** Counters of transactions are those of shard 0, which counts them for all shards. */
   static EngineMetrics metrics(List<EngineMetrics> shards) {
     EngineMetrics first = shards.getFirst();
+    if (shards.size() == 1) {
+      return first; // Every opening asks, and linking the lambdas below would delay it.
+    }
     return new EngineMetrics(
         first.commits(),
         first.rollbacks(),
