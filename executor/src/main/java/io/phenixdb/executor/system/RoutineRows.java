@@ -158,7 +158,12 @@ final class RoutineRows {
 
   static void applicableRoles(Reading reading, RowSink sink, boolean administrable) {
     AccessControl access = reading.catalog().access();
-    for (String name : access.withMemberships(reading.execution().user())) {
+    String user = reading.execution().user();
+    Iterable<String> members =
+        access.isSuperuser(user)
+            ? access.roles().stream().map(RoleDefinition::name).toList()
+            : access.withMemberships(user);
+    for (String name : members) {
       RoleDefinition role = Objects.requireNonNull(access.role(name));
       for (RoleDefinition.Membership membership : role.memberOf()) {
         if (membership.admin() || !administrable) {

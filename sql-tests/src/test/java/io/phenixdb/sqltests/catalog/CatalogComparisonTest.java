@@ -94,6 +94,8 @@ class CatalogComparisonTest {
   private static void build(int port, String schema) throws SQLException {
     try (Connection connection = connect(port, "memory", "tester")) {
       run(connection, "CREATE USER reader PASSWORD 'reader';\nCREATE DATABASE second");
+      // PostgreSQL shows every role the counts and sizes of all tables. Here that needs this grant.
+      run(connection, "SET ROLE phenix;\nGRANT pg_read_all_stats TO reader");
     }
     for (String name : List.of("memory", "second")) {
       try (Connection connection = connect(port, name, "tester")) {
