@@ -247,6 +247,35 @@ class FileValuesTest {
                 + file("e.jsonl", "{\"v\": [0.1234567890123456789012]}")));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "-0 | DOUBLE PRECISION | -0",
+        "-0.0 | DOUBLE PRECISION | -0",
+        "-0e3 | REAL | -0",
+        "0 | DOUBLE PRECISION | 0",
+        "[-0, 0, -0.00] | DOUBLE PRECISION[] | {-0,0,-0}",
+        "[-0, 1] | VECTOR(2) | [-0,1]",
+        "-0.00 | VARCHAR | -0.00",
+        "-0 | INT | 0",
+        "-0.00 | NUMERIC(4, 1) | 0.0"
+      })
+  void aJsonZeroKeepsItsSignWhereItsTypeHasOne(String written, String type, String expected)
+      throws IOException {
+    run(session, "CREATE TABLE t (v " + type + ")");
+    run(session, "COPY t FROM " + file("z.jsonl", "{\"v\": " + written + "}") + " (FORMAT json)");
+    assertEquals(expected, value(session, "SELECT CAST(v AS VARCHAR) FROM t"));
+  }
+
+  @Test
+  void aNegativeZeroDoesNotChangeTheTypeThatIsFound() throws IOException {
+    assertEquals("[[0], [7]]", all(file("a.jsonl", "{\"v\": -0}\n{\"v\": 7}")));
+    assertEquals(
+        "[[1.5], [0.0]]", all("read_json(" + file("b.jsonl", "1.5 -0.00") + ", sample_size = 1)"));
+    assertEquals("[[-0.0], [1.0E-30]]", all(file("c.jsonl", "{\"v\": -0.0}\n{\"v\": 1e-30}")));
+  }
+
   @Test
   void jsonHasCommentsAndDatesAsCsvHasThem() throws IOException {
     String dots = file("a.jsonl", "// exported\n{\"made\": \"31.01.2024\"}\n");

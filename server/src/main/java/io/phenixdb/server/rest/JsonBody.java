@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.phenixdb.executor.file.json.ExactJson;
 import io.phenixdb.server.limit.BoundedJson;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -17,6 +18,7 @@ final class JsonBody {
   static final String MEDIA_TYPE = "application/json";
   static final ObjectMapper MAPPER =
       BoundedJson.mapper()
+          .registerModule(ExactJson.module())
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 

@@ -1,6 +1,7 @@
 package io.phenixdb.server.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.phenixdb.executor.file.json.ExactJson;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,9 +66,11 @@ record SqlRequest(String sql, List<@Nullable Object> parameters) {
       case BOOLEAN -> value.booleanValue();
       case STRING -> value.textValue();
       case NUMBER ->
-          value.isIntegralNumber() && value.canConvertToLong()
-              ? value.bigIntegerValue()
-              : value.decimalValue();
+          ExactJson.isNegativeZero(value)
+              ? value.numberValue()
+              : value.isIntegralNumber() && value.canConvertToLong()
+                  ? value.bigIntegerValue()
+                  : value.decimalValue();
       // A vector and an array have the same text; an object is JSON.
       default -> value.toString();
     };

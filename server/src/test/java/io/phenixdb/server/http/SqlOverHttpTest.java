@@ -178,6 +178,16 @@ class SqlOverHttpTest {
   }
 
   @Test
+  void numbersKeepTheirScaleAndTheSignOfZero() throws Exception {
+    String request =
+        "{\"sql\": \"SELECT concat_ws(' ', ?::float8, ?::real[], ?::int, ?::numeric) AS a\","
+            + " \"parameters\": [-0.0, [-0, 0], -0, 1.50]}";
+    assertEquals(
+        "[{\"a\":\"-0 {-0,0} 0 1.50\"}]",
+        mapper.readTree(post("application/json", request).body()).path("rows").toString());
+  }
+
+  @Test
   void numbersKeepTheirTypes() throws Exception {
     String request =
         "{\"sql\": \"SELECT least(?, ?) AS a, ? / ? AS b\", \"parameters\": [20, 100, 7, 2]}";

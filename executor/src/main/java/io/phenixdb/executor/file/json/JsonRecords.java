@@ -2,13 +2,12 @@ package io.phenixdb.executor.file.json;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -25,12 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class JsonRecords implements AutoCloseable {
   private static final ObjectReader JSON =
       JsonMapper.builder()
-          .enable(
-              DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS,
-              DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
+          .addModule(ExactJson.module())
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
           .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
-          .nodeFactory(JsonNodeFactory.withExactBigDecimals(true))
           .build()
           .readerFor(JsonNode.class);
 

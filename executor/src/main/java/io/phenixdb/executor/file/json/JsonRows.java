@@ -132,7 +132,8 @@ final class JsonRows implements FileRows {
     if (node.isTextual() && TypeGuess.isMissing(text)) {
       return null;
     }
-    if (node.isBigDecimal() && type.kind() == TypeKind.DECIMAL) {
+    if ((node.isBigDecimal() || ExactJson.isNegativeZero(node))
+        && type.kind() == TypeKind.DECIMAL) {
       text = node.decimalValue().stripTrailingZeros().toString(); // In JSON, 1.50 is 1.5.
     }
     String plain = member.order() == null ? text : member.order().iso(text);
