@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +76,10 @@ public final class MemoryTable {
 
   /** The text from which a note's vector is computed: it begins with its subject or speaker. */
   public static String embeddedText(String text, Map<String, Object> metadata) {
-    Object name = metadata.getOrDefault("subject", metadata.get("speaker"));
+    return named(metadata.getOrDefault("subject", metadata.get("speaker")), text);
+  }
+
+  private static String named(@Nullable Object name, String text) {
     return name == null ? text : name + ": " + text;
   }
 
@@ -122,9 +127,20 @@ public final class MemoryTable {
         change("_reinforce(?, ?, ?, ?, ?)", id, amount, question, embedding, user));
   }
 
-  /** Replaces a current note; returns the id of the new one, or null if the user has none such. */
-  public @Nullable Long supersede(long id, String text, float[] embedding) throws SQLException {
-    return (Long) change("_supersede(?, ?, ?, ?)", id, text, embedding, user);
+  /**
+   * Replaces a current note; returns the id of the new one, or null if the user has none such.
+   *
+   * @param model computes the vector of the text, with the subject or speaker that it inherits
+   */
+  public @Nullable Long supersede(long id, String text, Function<String, float[]> model)
+      throws SQLException {
+    String sql = "SELECT COALESCE(subject, speaker) FROM %s WHERE id = ? AND noted_by = ?";
+    Object name =
+        connections
+            .read(connection ->
+                Optional.ofNullable(value(connection, sql.formatted(table), id, user)))
+            .orElse(null);
+    return (Long) change("_supersede(?, ?, ?, ?)", id, text, model.apply(named(name, text)), user);
   }
 
   /**

@@ -12,9 +12,11 @@ import io.phenixdb.integrations.testing.Placement;
 import io.phenixdb.integrations.testing.TestDatabase;
 import io.phenixdb.jdbc.PhenixDataSource;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -58,6 +60,31 @@ class PhenixMemoryTest {
       assertEquals(3, ann.forgetUser());
       assertEquals(List.of(), texts(ann, "drink"));
       assertEquals(List.of("I drink milk"), texts(ann.forUser("bob"), "drink"));
+    }
+  }
+
+  @Test
+  void aNoteThatSupersedesIsEmbeddedWithTheNameThatItInherits() throws Exception {
+    List<String> embedded = new ArrayList<>();
+    EmbeddingModel recording =
+        new EmbeddingModel() {
+          @Override
+          public Response<Embedding> embed(String text) {
+            embedded.add(text);
+            return MODEL.embed(text);
+          }
+        };
+    try (TestDatabase database = Placement.EMBEDDED.open()) {
+      PhenixMemory ann =
+          PhenixMemory.open(new PhenixDataSource(database.url()), "note", recording, "ann");
+      long city = ann.remember("is in Bern", Map.of("subject", "The office", "speaker", "Ann"));
+      long tea = ann.remember("I drink tea", Map.of("speaker", "Ann"));
+      long plain = ann.remember("It rains");
+      embedded.clear();
+      ann.supersede(city, "is in Basel");
+      ann.supersede(tea, "I drink coffee");
+      ann.supersede(plain, "It snows");
+      assertEquals(List.of("The office: is in Basel", "Ann: I drink coffee", "It snows"), embedded);
     }
   }
 }

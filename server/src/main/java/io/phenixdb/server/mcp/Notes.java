@@ -122,7 +122,7 @@ final class Notes {
             value(
                 "SELECT assistant_note_remember(?, CAST(? AS vector), about => NULLIF(?, ''))",
                 text,
-                meaning(subject.isEmpty() ? text : subject + ": " + text),
+                meaning(subject, text),
                 subject)));
   }
 
@@ -152,8 +152,15 @@ final class Notes {
 
   /** Replaces a note; returns the number of the new one, or null if there is no such note. */
   @Nullable String supersede(long id, String text) throws SQLException {
+    String subject =
+        value(
+            "SELECT COALESCE(subject, speaker) FROM assistant_note WHERE id = ? AND noted_by = CURRENT_USER",
+            id);
     return value(
-        "SELECT assistant_note_supersede(?, ?, CAST(? AS vector))", id, text, meaning(text));
+        "SELECT assistant_note_supersede(?, ?, CAST(? AS vector))",
+        id,
+        text,
+        meaning(subject, text));
   }
 
   /** Deletes a note; tells whether there was one of this number. */
@@ -177,6 +184,11 @@ final class Notes {
       statement.execute(ERASE);
     }
     return deleted + ", and erased them from the files";
+  }
+
+  /** The vector of a note, whose text begins with its subject. */
+  private @Nullable String meaning(@Nullable String subject, String text) throws SQLException {
+    return meaning(subject == null || subject.isEmpty() ? text : subject + ": " + text);
   }
 
   private @Nullable String meaning(String text) throws SQLException {

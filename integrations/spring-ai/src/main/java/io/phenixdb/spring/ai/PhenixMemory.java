@@ -102,7 +102,7 @@ public final class PhenixMemory implements VectorStoreRetriever {
   /** Replaces a note, and returns the new id. It is empty if the user has no such current note. */
   public OptionalLong supersede(long id, String text) {
     return DatabaseWork.run(() -> {
-      Long next = table.supersede(id, text, embed(text));
+      Long next = table.supersede(id, text, this::embed);
       return next == null ? OptionalLong.empty() : OptionalLong.of(next);
     });
   }
