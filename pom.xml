@@ -97,6 +97,7 @@
     <mariadb.version>3.5.11</mariadb.version>
     <sqlite.version>3.50.3.0</sqlite.version>
     <sqlline.version>1.12.0</sqlline.version>
+    <narayana.version>7.3.4.Final</narayana.version>
     <tpcds.version>1.7</tpcds.version>
     <tpcds-templates.version>0.4</tpcds-templates.version>
     <tpch.version>1.4</tpch.version>
@@ -213,6 +214,7 @@
       <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sqlline</groupId><artifactId>sqlline</artifactId><version>${sqlline.version}</version></dependency>
+      <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>${narayana.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></dependency>

@@ -22,6 +22,10 @@
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sqlline</groupId><artifactId>sqlline</artifactId><scope>test</scope></dependency>
+    <!-- A transaction manager, and what it expects of its container. -->
+    <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.3.Final</version><scope>test</scope></dependency>
     <!-- Private PostgreSQL and MariaDB servers, and their drivers. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>test</scope></dependency>

@@ -83,3 +83,9 @@ groups:
         annotations:
           summary: "{{ $value }} transactions of {{ $labels.instance }} wait for rows that others have locked"
           description: sys.sessions says since when each transaction is open.
+      - alert: PhenixPreparedTransactionIsOld
+        expr: phenix_transactions_prepared_oldest_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "a transaction of {{ $labels.instance }} has been prepared for {{ $value | humanizeDuration }}"
+          description: It keeps its locks. pg_prepared_xacts of its database names it, and its transaction manager must end it.

@@ -27,3 +27,12 @@ tests:
         exp_samples:
           - {labels: '{instance="ending"}', value: 1}
           - {labels: '{instance="refused"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'phenix_transactions_prepared_oldest_seconds{instance="forgotten"}', values: 0+60x10}
+      - {series: 'phenix_transactions_prepared_oldest_seconds{instance="busy"}', values: 0.01x10}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="PhenixPreparedTransactionIsOld",instance="forgotten"}', value: 1}

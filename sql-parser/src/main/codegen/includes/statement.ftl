@@ -87,6 +87,12 @@ SqlNode SqlStmt() :
     |
         statement = CommentStatement()
     |
+        LOOKAHEAD({ (getToken(1).kind == COMMIT || getToken(1).kind == ROLLBACK)
+            ? getToken(2).image.equalsIgnoreCase("PREPARED")
+            : getToken(1).kind == PREPARE && getToken(2).kind == TRANSACTION
+                && getToken(3).kind != AS && getToken(3).kind != LPAREN })
+        statement = TwoPhaseStatement()
+    |
         statement = TransactionStatement()
     |
         LOOKAHEAD({ wordAhead("ABORT") })

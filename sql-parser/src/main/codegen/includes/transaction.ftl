@@ -37,6 +37,25 @@ Statement TransactionStatement() :
     { return new ReleaseSavepoint(s.end(this), name); }
 }
 
+/** PREPARE TRANSACTION, COMMIT PREPARED or ROLLBACK PREPARED, with a string. */
+Statement TwoPhaseStatement() :
+{
+    final Span s;
+    final String words;
+    final SqlNode name;
+}
+{
+    (
+        <PREPARE> { s = span(); words = "PREPARE TRANSACTION"; } <TRANSACTION>
+    |
+        <COMMIT> { s = span(); words = "COMMIT PREPARED"; } SimpleIdentifier()
+    |
+        <ROLLBACK> { s = span(); words = "ROLLBACK PREPARED"; } SimpleIdentifier()
+    )
+    name = StringLiteral()
+    { return new TwoPhaseStatement(s.end(this), words, SqlLiteral.unchain(name).getValueAs(String.class)); }
+}
+
 /** [AND [NO] CHAIN]. */
 boolean Chain() :
 {

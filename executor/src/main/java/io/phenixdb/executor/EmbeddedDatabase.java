@@ -341,6 +341,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindAccesses(meters, engine);
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
+    EngineMeters.bindPrepared(meters, shared.databases());
     engine.answerCalls(channel -> new ForwardedSession(this, channel, followers));
     this.migrations = new MigrationRun(engine, planner, sessions);
     settings.joinServer();

@@ -74,6 +74,7 @@ public final class PhenixConnection extends AvaticaConnection {
   private int initialIsolation = TRANSACTION_READ_COMMITTED;
   private int networkTimeoutMillis;
   private volatile boolean aborted;
+  private volatile boolean inBranch;
   private @Nullable SQLWarning warnings;
 
   PhenixConnection(PhenixDriver driver, AvaticaFactory factory, String url, Properties info)
@@ -166,6 +167,9 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public void setAutoCommit(boolean autoCommit) throws SQLException {
+    if (autoCommit) {
+      requireNoBranch("setAutoCommit(true)");
+    }
     sync(new ConnectionPropertiesImpl().setAutoCommit(autoCommit));
   }
 
@@ -216,6 +220,22 @@ public final class PhenixConnection extends AvaticaConnection {
     return sync(new ConnectionPropertiesImpl()).getSchema();
   }
 
+  /** Says whether its transaction is an XA branch, which only the transaction manager may end. */
+  void setInBranch(boolean value) {
+    inBranch = value;
+  }
+
+  boolean isInBranch() {
+    return inBranch;
+  }
+
+  private void requireNoBranch(String what) throws SQLException {
+    if (inBranch) {
+      throw SqlErrors.of(
+          "2D000", what + " is not allowed in a distributed transaction; its manager ends it");
+    }
+  }
+
   void requireTransaction(String what) throws SQLException {
     if (getAutoCommit()) {
       throw SqlErrors.of("25000", what + " needs auto-commit to be off");
@@ -224,6 +244,7 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public void commit() throws SQLException {
+    requireNoBranch("commit");
     requireTransaction("commit");
     statements.beforeCommit();
     Failures.translatingAction(() -> meta.commit(handle));
@@ -231,6 +252,7 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public void rollback() throws SQLException {
+    requireNoBranch("rollback");
     requireTransaction("rollback");
     Failures.translatingAction(() -> meta.rollback(handle));
   }

@@ -93,12 +93,22 @@ public class PhenixDataSource implements DataSource, ConnectionPoolDataSource {
   @Override
   public PooledConnection getPooledConnection(
       @Nullable String asUser, @Nullable String withPassword) throws SQLException {
+    return new PhenixPooledConnection(physical(asUser, withPassword));
+  }
+
+  @Nullable String password() {
+    return password;
+  }
+
+  /** A connection without a wrapper of the driver. */
+  PhenixConnection physical(@Nullable String asUser, @Nullable String withPassword)
+      throws SQLException {
     Connection connection = getConnection(asUser, withPassword);
     if (connection instanceof PhenixConnection physical) {
-      return new PhenixPooledConnection(physical);
+      return physical;
     }
     connection.close();
-    throw SqlErrors.unsupported("a PooledConnection for a rollout URL or encrypted columns");
+    throw SqlErrors.unsupported("a pooled or XA connection for a rollout URL or encrypted columns");
   }
 
   @Override

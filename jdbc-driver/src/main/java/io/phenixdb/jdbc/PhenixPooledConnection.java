@@ -15,11 +15,11 @@ import javax.sql.StatementEventListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that a pool keeps. It has one logical connection at a time. Closing that rolls back,
- * notifies the pool and leaves the physical connection open. A pool's listeners may be called from
- * any thread; the rest is for one thread at a time.
+ * A connection that a pool keeps. It has one logical connection at a time. Closing that rolls back
+ * a local transaction, notifies the pool and leaves the physical connection open. A pool's
+ * listeners may be called from any thread; the rest is for one thread at a time.
  */
-final class PhenixPooledConnection implements PooledConnection {
+sealed class PhenixPooledConnection implements PooledConnection permits PhenixXAConnection {
   private final PhenixConnection physical;
   private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
   private @Nullable Handle handle;
@@ -69,6 +69,14 @@ final class PhenixPooledConnection implements PooledConnection {
   @Override
   public void removeStatementEventListener(StatementEventListener listener) {}
 
+  /** Tells the pool of an error that has ended the connection. */
+  final void reportIfLost(SQLException failure) {
+    if (failure.getSQLState() != null && failure.getSQLState().startsWith("08")) {
+      ConnectionEvent event = new ConnectionEvent(this, failure);
+      listeners.forEach(listener -> listener.connectionErrorOccurred(event));
+    }
+  }
+
   /** What the application holds. */
   private final class Handle {
     private boolean closed;
@@ -80,7 +88,7 @@ final class PhenixPooledConnection implements PooledConnection {
       }
       closed = true;
       physical.endRequest();
-      if (!physical.isClosed() && !physical.getAutoCommit()) {
+      if (!physical.isClosed() && !physical.isInBranch() && !physical.getAutoCommit()) {
         physical.rollback();
         physical.setAutoCommit(true);
       }
@@ -119,11 +127,8 @@ final class PhenixPooledConnection implements PooledConnection {
       try {
         return method.invoke(physical, arguments);
       } catch (InvocationTargetException e) {
-        if (e.getCause() instanceof SQLException failure
-            && failure.getSQLState() != null
-            && failure.getSQLState().startsWith("08")) {
-          ConnectionEvent event = new ConnectionEvent(PhenixPooledConnection.this, failure);
-          listeners.forEach(listener -> listener.connectionErrorOccurred(event));
+        if (e.getCause() instanceof SQLException failure) {
+          reportIfLost(failure);
         }
         throw e.getCause();
       }

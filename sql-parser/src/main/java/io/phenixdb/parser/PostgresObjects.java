@@ -111,7 +111,6 @@ final class PostgresObjects {
     if (cursor.sees("DO")) {
       return RoutineParser.parse(sql);
     }
-    refuseTwoPhaseCommit();
     if (cursor.take("ALTER", "TABLE")) {
       StorageProperties properties = new StorageProperties(sql);
       mentions.addAll(properties.columns());
@@ -150,19 +149,6 @@ final class PostgresObjects {
     cursor.reset(0);
     String verb = cursor.takeAny("CREATE", "ALTER", "DROP", "COMMENT ON");
     return verb == null ? null : ofObject(verb);
-  }
-
-  /** A prepared statement may be called transaction, but no string follows its name. */
-  private void refuseTwoPhaseCommit() {
-    SqlParserPos place = cursor.place();
-    if (cursor.takeAny("PREPARE TRANSACTION", "COMMIT PREPARED", "ROLLBACK PREPARED")
-            instanceof String words
-        && !cursor.sees("AS")
-        && !cursor.sees("(")) {
-      throw ParseError.unsupported(
-          place, words + " is not supported: there is no two-phase commit", "use COMMIT");
-    }
-    cursor.reset(0);
   }
 
   private void refuseDefaultOfView() {

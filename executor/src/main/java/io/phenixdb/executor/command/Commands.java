@@ -85,7 +85,7 @@ public final class Commands implements CommandRunner {
       case Command.SetConstraints ignored -> Placement.READING;
       case Command.Begin ignored -> Placement.OUTSIDE;
       case Command.Commit ignored -> Placement.OUTSIDE;
-      case Command.Rollback ignored -> Placement.OUTSIDE;
+      case Command.Rollback _, Command.TwoPhase _ -> Placement.OUTSIDE;
       case Command.LockTables lock ->
           lock.mode().isIntention() ? Placement.READING : Placement.WRITING;
       case Command.Discard ignored -> Placement.OUTSIDE;
@@ -165,6 +165,7 @@ public final class Commands implements CommandRunner {
       case Command.Begin begin -> TransactionCommands.begin(begin, context);
       case Command.Commit commit -> transactions.commit(commit, context);
       case Command.Rollback rollback -> transactions.rollback(rollback, context);
+      case Command.TwoPhase step -> context.twoPhase(step);
       case Command.LockTables lock -> transactions.lock(lock, context);
       case Command.Discard discard -> settings.discard(discard, context);
       case Command.Savepoint savepoint -> transactions.savepoint(savepoint, context);

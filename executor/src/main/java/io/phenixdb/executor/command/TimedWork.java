@@ -19,6 +19,7 @@ public final class TimedWork {
     return journal.changes()
         || journal.accesses()
         || (engine.encryption() instanceof EncryptionState state && !state.complete())
+        || !engine.twoPhaseCommit().list().isEmpty() // Its metrics raise the alert.
         || !catalog.tierPolicies().isEmpty()
         || !catalog.tiers().isEmpty()
         || catalog.tables().values().stream().anyMatch(table -> isIn(table, catalog));

@@ -286,10 +286,15 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void commit() {
+    commitBy(null);
+  }
+
+  /** Ends the open transaction as {@link TransactionScope#commitBy} does. */
+  void commitBy(@Nullable Consumer<Transaction> taker) {
     committing(() ->
         gate.locked(() -> {
           fireDeferredTriggers();
-          transactions.commit();
+          transactions.commitBy(taker);
         }));
   }
 

@@ -9,6 +9,7 @@ import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.physical.Effects;
 
 /** Whether a statement that comes outside of a transaction belongs on the leader of a cluster. */
@@ -52,6 +53,8 @@ public enum LeaderNeed {
       case Command.Savepoint ignored -> mayWrite ? PREFERRED : NONE;
       case Command.Commit ignored -> NONE;
       case Command.Rollback ignored -> NONE;
+      case Command.TwoPhase step ->
+          step.tag().equals(StatementTag.PREPARE_TRANSACTION) ? otherwise : REQUIRED;
       case Command.Listen ignored -> REQUIRED;
       case Command.Notify ignored -> REQUIRED;
       case Command.SetTier ignored -> REQUIRED;

@@ -300,7 +300,7 @@ record PreparedPlan(
       case Command.CopyTo ignored -> StatementKind.QUERY;
       case Command.Begin ignored -> StatementKind.TRANSACTION;
       case Command.Commit ignored -> StatementKind.TRANSACTION;
-      case Command.Rollback ignored -> StatementKind.TRANSACTION;
+      case Command.Rollback _, Command.TwoPhase _ -> StatementKind.TRANSACTION;
       case Command.LockTables ignored -> StatementKind.TRANSACTION;
       case Command.Discard ignored -> StatementKind.OTHER;
       case Command.Savepoint ignored -> StatementKind.TRANSACTION;

@@ -139,6 +139,11 @@ record SessionCommandContext(
   }
 
   @Override
+  public Outcome twoPhase(Command.TwoPhase step) {
+    return new TwoPhaseSteps(session, engine(), transactions).run(step);
+  }
+
+  @Override
   public void importSnapshot(String id) {
     transactions.importSnapshot(services.registry().snapshots(), id);
   }

@@ -46,6 +46,11 @@ final class SessionSubscriptions implements SessionChannels {
     public void commit() {
       change.run();
     }
+
+    @Override
+    public boolean needsCommit() {
+      return true;
+    }
   }
 
   @Override

@@ -94,7 +94,8 @@ final class SessionToken {
   void count(PreparedPlan plan) {
     if (!rated.isEmpty()
         && !(plan.planned() instanceof Command.Commit
-            || plan.planned() instanceof Command.Rollback)) {
+            || plan.planned() instanceof Command.Rollback
+            || plan.planned() instanceof Command.TwoPhase)) {
       rated.forEach(token -> services.registry().tokens().count(token, services.clock().millis()));
     }
   }

@@ -480,6 +480,11 @@ final class TransactionScope {
 
   /** Commits the open transaction, if any; whatever happens it has ended. */
   boolean commit() {
+    return commitBy(null);
+  }
+
+  /** The same, but a {@code taker} gets the transaction in place of its commit, to prepare it. */
+  boolean commitBy(@Nullable Consumer<Transaction> taker) {
     DatabaseException race = machine.conflict();
     if (race != null) {
       machine.end(false);
@@ -494,20 +499,34 @@ final class TransactionScope {
       return false;
     }
     boolean committed = false;
-    try (transaction) {
+    try {
       machine.cursors().closeUnlessHeld();
       results.beforeCommit();
       if (!transaction.readOnly()) {
         lastStep.accept(transaction);
       }
-      transaction.commit();
+      if (taker == null) {
+        transaction.commit();
+      } else {
+        taker.accept(transaction);
+      }
       committed = true;
       results.afterCommit();
+    } finally {
+      closeAndEnd(committed && taker != null ? null : transaction, committed);
+    }
+    return true;
+  }
+
+  private void closeAndEnd(@Nullable Transaction own, boolean committed) {
+    try {
+      if (own != null) {
+        own.close();
+      }
     } finally {
       end();
       machine.end(committed);
     }
-    return true;
   }
 
   /** Rolls the open transaction back, if any. */
@@ -523,6 +542,11 @@ final class TransactionScope {
           @Override
           public void commit() {
             step.run();
+          }
+
+          @Override
+          public boolean needsCommit() {
+            return true;
           }
         });
   }

@@ -42,6 +42,9 @@ public interface CommandContext {
   /** The name of the session's database. */
   String databaseName();
 
+  /** Prepares the session's transaction, or ends a prepared one. */
+  Outcome twoPhase(Command.TwoPhase step);
+
   /** Has a step taken when the transaction has committed. */
   void afterCommit(Runnable step);
 

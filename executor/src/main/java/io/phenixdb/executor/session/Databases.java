@@ -16,6 +16,9 @@ public interface Databases {
   /** The names of all, the main one first. */
   List<String> names();
 
+  /** The engines of those that are open. Any but the main one may close at any moment. */
+  List<StorageEngine> openEngines();
+
   /** The database of a name, which opens when it is used; 3D000 when there is none. */
   Database get(String name);
 

@@ -20,7 +20,9 @@ final class UserTransaction {
     TokenCursor cursor = new TokenCursor(sql);
     if (cursor.takeAny("BEGIN", "START") != null) {
       inTransaction = true;
-    } else if (cursor.takeAny("COMMIT", "END", "ROLLBACK", "ABORT") != null
+    } else if (cursor.takeAny("COMMIT", "END", "ROLLBACK", "ABORT", "PREPARE TRANSACTION") != null
+        && !cursor.sees("PREPARED")
+        && !cursor.sees("AS")
         && !cursor.skipPast("TO")) {
       inTransaction = cursor.skipPast("AND", "CHAIN");
     }

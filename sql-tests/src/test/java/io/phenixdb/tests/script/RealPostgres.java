@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class RealPostgres implements AutoCloseable {
 
   /** Drops the database and the roles of the script before, and connects to a new database. */
   public Connection connectToNewDatabase() throws SQLException {
+    rollBackPrepared();
     try (Connection connection = DriverManager.getConnection(server.url("postgres"));
         Statement statement = connection.createStatement()) {
       statement.execute("DROP DATABASE IF EXISTS memory WITH (FORCE)");
@@ -74,6 +76,21 @@ public final class RealPostgres implements AutoCloseable {
     }
     return DriverManager.getConnection(
         "jdbc:postgresql://127.0.0.1:" + server.port() + "/memory?user=phenix");
+  }
+
+  /** A script that has failed may have left transactions, which keep its database. */
+  private void rollBackPrepared() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(server.url("postgres"));
+        Statement statement = connection.createStatement();
+        ResultSet left =
+            statement.executeQuery("SELECT database, quote_literal(gid) FROM pg_prepared_xacts")) {
+      while (left.next()) {
+        try (Connection own = DriverManager.getConnection(server.url(left.getString(1)));
+            Statement rollback = own.createStatement()) {
+          rollback.execute("ROLLBACK PREPARED " + left.getString(2));
+        }
+      }
+    }
   }
 
   @Override

@@ -264,4 +264,8 @@ public sealed interface CatalogChange {
       bindings = List.copyOf(bindings);
     }
   }
+
+  /** Gives a schema its {@link PreparedTable}, unless it has one. */
+  @WireName("CreatePreparedTable")
+  record CreatePreparedTable(TableDefinition table) implements CatalogChange {}
 }

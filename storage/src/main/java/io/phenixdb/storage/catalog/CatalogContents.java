@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     PUBLIC
  * @param allOwners whether migration 1 is applied, as manifests before version 19 say it
  * @param migration the number of the last migration that was applied
+ * @param preparedTables the {@link PreparedTable}s of the schemas that have one
  */
 public record CatalogContents(
     long version,
@@ -51,10 +52,12 @@ public record CatalogContents(
     List<Binding> bindings,
     List<DefaultPrivileges> defaultPrivileges,
     List<InstalledExtension> extensions,
-    int migration) {
+    int migration,
+    List<TableDefinition> preparedTables) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
+    preparedTables = List.copyOf(preparedTables);
     views = List.copyOf(views);
     sequences = List.copyOf(sequences);
     graphs = List.copyOf(graphs);

@@ -45,6 +45,7 @@ final class CatalogEditor {
   ObjectIndex<Long, TriggerDefinition> triggers =
       new ObjectIndex<>(TriggerDefinition::id, TriggerDefinition::id, Link::of);
   StoredTables stored = StoredTables.NONE;
+  PersistentMap<String, TableDefinition> preparedTables = PersistentMap.empty();
 
   final List<TierPolicy> tierPolicies = new ArrayList<>();
   final List<TierDefinition> tiers = new ArrayList<>();
@@ -90,6 +91,7 @@ final class CatalogEditor {
     collations = base.collations;
     extensions = base.extensions;
     stored = base.stored;
+    preparedTables = base.preparedTables;
     access = base.access;
     rowPolicies = base.rowPolicies;
     sharding = base.sharding;
@@ -130,6 +132,12 @@ final class CatalogEditor {
     if (table.continuous() != null) {
       table.continuous().sources().forEach(source -> touched.add(source.tableId()));
     }
+  }
+
+  /** Sets or removes the {@link PreparedTable} of a schema. */
+  void putPrepared(String schema, @Nullable TableDefinition table) {
+    stored = stored.withUnlisted(preparedTables.get(schema), table);
+    preparedTables = preparedTables.with(schema, table);
   }
 
   void put(PropertyGraphDefinition graph) {
@@ -177,6 +185,14 @@ final class CatalogEditor {
         requireFreeRelation(create.table().name());
         new TableEdits(this).check(create.table());
         put(create.table());
+      }
+      case CatalogChange.CreatePreparedTable(var table) -> {
+        String schema = table.name().schema();
+        if (!schemas.containsKey(schema)) {
+          throw missing("schema", schema);
+        } else if (!preparedTables.containsKey(schema)) {
+          putPrepared(schema, table);
+        }
       }
       case CatalogChange.AlterTable alter -> new TableEdits(this).alter(alter.table());
       case CatalogChange.DropTable drop -> dropTable(drop.tableId());
@@ -537,6 +553,7 @@ final class CatalogEditor {
       throw needed("schema " + name, members.getFirst().toString());
     }
     schemas = schemas.without(name);
+    putPrepared(name, null);
     forget(SecuredObject.schema(name));
   }
 

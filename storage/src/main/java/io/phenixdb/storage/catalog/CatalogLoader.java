@@ -27,6 +27,9 @@ final class CatalogLoader {
     editor.textIndexes = editor.textIndexes.withAll(contents.textIndexes());
     editor.triggers = editor.triggers.withAll(contents.triggers());
     contents.tables().forEach(editor::put);
+    for (TableDefinition table : contents.preparedTables()) {
+      editor.putPrepared(table.name().schema(), table);
+    }
     contents.graphs().forEach(editor::put);
     contents.functions().forEach(editor::put);
     contents.comments().forEach(editor::put);

@@ -36,6 +36,7 @@ public final class CatalogVersion implements Catalog {
   final ObjectIndex<Overload, FunctionDefinition> functions;
   final ObjectIndex<Long, TriggerDefinition> triggers;
   final StoredTables stored;
+  final PersistentMap<String, TableDefinition> preparedTables;
   final List<TierPolicy> tierPolicies;
   final List<TierDefinition> tiers;
   final PersistentMap<Comment.Key, Comment> comments;
@@ -99,6 +100,7 @@ public final class CatalogVersion implements Catalog {
     this.functions = from.functions;
     this.triggers = from.triggers;
     this.stored = from.stored;
+    this.preparedTables = from.preparedTables;
     this.collations = from.collations;
     this.extensions = from.extensions;
     this.access = from.access;
@@ -168,7 +170,8 @@ public final class CatalogVersion implements Catalog {
         dependencies.all(),
         access.defaults(),
         extensions.valueList(),
-        migration);
+        migration,
+        preparedTables.valueList());
   }
 
   /**
@@ -334,10 +337,15 @@ public final class CatalogVersion implements Catalog {
 
   /**
    * All tables that have rows: those that are listed, each {@link LearnedTable}, {@link
-   * HistoryTable} and {@link StaleTable}.
+   * HistoryTable}, {@link StaleTable} and {@link PreparedTable}.
    */
   public Collection<TableDefinition> storedTables() {
     return stored.byId().values();
+  }
+
+  /** The {@link PreparedTable}s, by the names of the schemas that have one. */
+  public Map<String, TableDefinition> preparedTables() {
+    return preparedTables;
   }
 
   /** What has changed since another version. */
@@ -345,7 +353,7 @@ public final class CatalogVersion implements Catalog {
     return new VersionDifference(earlier, this);
   }
 
-  /** The highest id of an object, not counting columns and unlisted tables. */
+  /** The highest id of an object, not counting columns and the tables that follow from others. */
   public long maxObjectId() {
     return Stream.of(
             Stream.of(
@@ -361,6 +369,7 @@ public final class CatalogVersion implements Catalog {
                     triggers)
                 .map(ObjectIndex::maxId),
             tiers.stream().map(TierDefinition::id),
+            preparedTables.values().stream().map(TableDefinition::id),
             servers.stream().map(ForeignServer::id),
             servers.stream()
                 .flatMap(server -> server.mappings().stream())

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Where the rows of a catalog are stored. It is derived from the definitions that change.
  * Immutable.
  *
- * @param byId the listed tables, and each {@link LearnedTable}, {@link HistoryTable} and {@link
- *     StaleTable}
+ * @param byId the listed tables, and each {@link LearnedTable}, {@link HistoryTable}, {@link
+ *     StaleTable} and {@link PreparedTable}
  * @param ofPartitions the id of each partition's table, by the id of its view
  */
 record StoredTables(
@@ -43,6 +43,11 @@ record StoredTables(
   StoredTables withGraph(
       @Nullable PropertyGraphDefinition before, @Nullable PropertyGraphDefinition after) {
     return new StoredTables(replace(learned(before), learned(after)), ofPartitions);
+  }
+
+  /** After a table that follows from no other was created or dropped. */
+  StoredTables withUnlisted(@Nullable TableDefinition before, @Nullable TableDefinition after) {
+    return new StoredTables(replace(parts(before), parts(after)), ofPartitions);
   }
 
   private PersistentMap<Long, TableDefinition> replace(

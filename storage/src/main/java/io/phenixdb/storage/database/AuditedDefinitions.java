@@ -16,6 +16,7 @@ final class AuditedDefinitions {
     return changes.stream()
         .filter(each -> !(each instanceof CatalogChange.SetRoles))
         .filter(each -> !(each instanceof CatalogChange.AddMissingRoles))
+        .filter(each -> !(each instanceof CatalogChange.CreatePreparedTable))
         .map(AuditedDefinitions::text)
         .toList();
   }

@@ -178,6 +178,13 @@ final class EngineAssembly {
         database.close();
         throw e;
       }
+    } else if (!options.readOnly()) {
+      try {
+        transactions.restorePrepared();
+      } catch (RuntimeException | Error e) {
+        database.close();
+        throw e;
+      }
     }
     return database;
   }

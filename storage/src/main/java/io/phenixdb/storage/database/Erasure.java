@@ -71,6 +71,7 @@ final class Erasure {
     CatalogVersion catalog = state.published().catalog();
     var _ = await(() -> state.snapshots().oldest(start) >= start);
     Set<Long> ids = new LinkedHashSet<>();
+    catalog.preparedTables().values().forEach(table -> ids.add(table.id()));
     for (TableDefinition table : tables) {
       ids.add(table.id());
       if (table.versioning() instanceof SystemVersioning versioning) {

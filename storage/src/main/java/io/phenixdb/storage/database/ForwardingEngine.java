@@ -27,6 +27,7 @@ import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
+import io.phenixdb.storage.engine.TwoPhaseCommit;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
@@ -84,6 +85,11 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public void migrateInMemoryBy(Function<Catalog, PendingMigrations> migrations) {
     register(engine -> engine.migrateInMemoryBy(migrations));
+  }
+
+  @Override
+  public TwoPhaseCommit twoPhaseCommit() {
+    return call(StorageEngine::twoPhaseCommit);
   }
 
   @Override

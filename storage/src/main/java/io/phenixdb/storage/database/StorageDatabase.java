@@ -32,6 +32,7 @@ import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
+import io.phenixdb.storage.engine.TwoPhaseCommit;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
@@ -281,6 +282,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public TwoPhaseCommit twoPhaseCommit() {
+    return new TwoPhaseControl(this);
+  }
+
+  @Override
   public List<LockInfo> locks(boolean onlyWaiting) {
     return cluster.locks(onlyWaiting);
   }
@@ -379,6 +385,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
         .log()
         .onRoleChange((role, epoch) -> {
           foundCatalog = role == Role.LEADER ? state.published().catalog() : null;
+          if (role == Role.LEADER) { // It takes commits only after this call.
+            transactions.restorePrepared();
+          } else {
+            transactions.releasePrepared();
+          }
           state.snapshots().activity().touch();
         });
     warmStart = heatWatch.load();

@@ -9,7 +9,12 @@ public interface AdvisoryLocks {
    *
    * @param pair whether the number was given as two of 32 bits, which makes it another lock
    */
-  record Request(long number, boolean pair, boolean shared) {}
+  record Request(long number, boolean pair, boolean shared) {
+    /** Its mode in the table of locks. */
+    public LockMode mode() {
+      return shared ? LockMode.SHARE : LockMode.EXCLUSIVE;
+    }
+  }
 
   /**
    * Takes a lock that the session does not hold in that mode, and returns whether it has.

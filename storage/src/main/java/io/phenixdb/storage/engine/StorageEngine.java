@@ -101,6 +101,9 @@ public interface StorageEngine
   @Override
   void close();
 
+  /** The prepared transactions. */
+  TwoPhaseCommit twoPhaseCommit();
+
   /** A new holder of advisory locks. Its locks are void once a node has reopened its database. */
   AdvisoryLocks advisoryLocks(long sessionId);
 

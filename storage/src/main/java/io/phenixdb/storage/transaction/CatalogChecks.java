@@ -30,7 +30,7 @@ record CatalogChecks(TransactionSystem system) {
           system.factory().create(create.graph(), after).close();
         }
       }
-      case CatalogChange.CreateSchema ignored -> {}
+      case CatalogChange.CreateSchema _, CatalogChange.CreatePreparedTable _ -> {}
       case CatalogChange.Bind _, CatalogChange.SetMigration _ -> {}
       case CatalogChange.DropSchema ignored -> {}
       case CatalogChange.CreateTable create -> checkKeyColumns(create.table());

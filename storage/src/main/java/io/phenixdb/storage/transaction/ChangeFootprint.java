@@ -79,6 +79,7 @@ final class ChangeFootprint {
         use(drop.tableId(), LockMode.ACCESS_EXCLUSIVE, false);
       }
       case CatalogChange.CreateView create -> put(create.view().id(), create.view().name());
+      case CatalogChange.CreatePreparedTable _ -> {} // The commit finds a schema that is gone.
       case CatalogChange.SetMigration _ -> writeName("migration", "");
       case CatalogChange.Bind bind -> bind.bindings().forEach(this::bind);
       case CatalogChange.DropView drop -> write(drop.viewId());

@@ -106,6 +106,11 @@ public final class CommitSequencer {
    * @param wait how the calling thread waits until the commit is applied
    */
   long commit(EngineTransaction transaction, CommitWait wait) {
+    return commit(transaction, wait, null);
+  }
+
+  /** Commits one phase of a two-phase commit, or without {@code steps} an ordinary transaction. */
+  long commit(EngineTransaction transaction, CommitWait wait, @Nullable CommitSteps steps) {
     long start = System.nanoTime();
     BulkCommit bulk = prepare(transaction, wait);
     Runnable afterwards = prepareOwnKeys(transaction.writeSet());
@@ -113,7 +118,7 @@ public final class CommitSequencer {
     try {
       try (bulk) {
         logRows(bulk);
-        flight = propose(transaction, bulk);
+        flight = propose(transaction, bulk, steps);
       }
       await(flight, wait);
     } catch (DatabaseException e) {
@@ -228,16 +233,24 @@ public final class CommitSequencer {
     return lockRules;
   }
 
-  private InFlight propose(EngineTransaction transaction, BulkCommit bulk) {
+  private InFlight propose(
+      EngineTransaction transaction, BulkCommit bulk, @Nullable CommitSteps steps) {
     sequencerLock.lock();
     try {
-      validator().validate(transaction);
+      if (steps == null) {
+        validator().validate(transaction);
+      } else {
+        steps.validate(validator());
+      }
       transaction.system().requireUnsharded();
       Staged staged =
           stage(
               transaction,
               nextTimestamp(transaction.id(), CommitTimes.areIn(transaction.writeSet())),
               bulk);
+      if (steps != null) {
+        steps.staged(staged.effects());
+      }
       Durability durability = transaction.durability();
       return track(staged, enqueue(staged, null, durability), durability, false);
     } finally {

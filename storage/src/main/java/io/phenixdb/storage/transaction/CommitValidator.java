@@ -153,6 +153,30 @@ final class CommitValidator {
     validate(transaction, CommitParty.NONE);
   }
 
+  /**
+   * Checks the end of a prepared transaction. Its locks and the validation of the other commits
+   * have kept it valid, so this only keeps a defect from damaging a table.
+   */
+  void validatePrepared(EngineTransaction transaction) {
+    if (inFlight.changeCatalog()) {
+      drain.run();
+    }
+    for (TableWriteSet own : transaction.writeSet().tables()) {
+      if (state.published().catalog().table(own.tableId()) instanceof TableDefinition table
+          && contended(own.tableId(), transaction)) {
+        checkRowsAndKeys(own, table, transaction);
+      }
+    }
+  }
+
+  private void checkRowsAndKeys(
+      TableWriteSet own, TableDefinition table, EngineTransaction transaction) {
+    checkEnded(own, table);
+    if (own.hasNewKeys() && !hasCheckedKeys(own)) {
+      table.keys().forEach(key -> checkKey(own, table, key, party(transaction)));
+    }
+  }
+
   /** Applies the commits in flight that a transaction cannot be checked against. */
   void drainFor(EngineTransaction transaction) {
     if (mustDrain(transaction)) {
@@ -203,6 +227,10 @@ final class CommitValidator {
     if (overlapped || others != CommitParty.NONE || writes.catalog() != latest) {
       checkWrites(transaction, latest, others);
     }
+    PreparedTransactions prepared = transaction.system().preparedIfUsed();
+    if (prepared != null) {
+      prepared.requireCompatible(transaction, latest);
+    }
   }
 
   private void checkWrites(
@@ -227,10 +255,7 @@ final class CommitValidator {
         throw conflict("the continuous aggregates of table " + table.name());
       }
       if (contended(own.tableId(), transaction)) {
-        checkEnded(own, table);
-        if (own.hasNewKeys() && !hasCheckedKeys(own)) {
-          table.keys().forEach(key -> checkKey(own, table, key, party(transaction)));
-        }
+        checkRowsAndKeys(own, table, transaction);
         if (PeriodKeys.areOn(table)) {
           PeriodKeys.validate(state, own, table);
         }

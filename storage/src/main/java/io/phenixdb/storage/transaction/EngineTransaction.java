@@ -103,7 +103,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     this.pin = pin;
     this.roles = system.serverRoles();
     this.writes = new WriteSet(catalog, state.hotBudget(), system.files());
-    this.sequences = new TransactionSequences(writes, state, this::lockSequence);
+    this.sequences = new TransactionSequences(writes, state, locks);
     this.snapshot = new TransactionSnapshot(this, pin);
     this.locks = locks;
     this.rowLocks = new RowLocks(this, locks);
@@ -724,8 +724,8 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     sequences.restart(sequenceId, value);
   }
 
-  private void lockSequence(long sequenceId) {
-    locks.takeWhole(Claim.ofSequence(sequenceId), LockMode.ACCESS_EXCLUSIVE, false);
+  Participation participation() {
+    return participation;
   }
 
   TransactionSequences sequences() {

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -178,6 +179,18 @@ final class Exclusions {
       }
     }
     return written;
+  }
+
+  /** Takes the locks of all rows that a transaction has written to a table. */
+  static void lockAll(EngineTransaction transaction, TableWriteSet own) {
+    CatalogVersion catalog = transaction.writeSet().catalog();
+    for (IndexDefinition index : catalog.constraintIndexesOf(own.tableId())) {
+      if (!Objects.requireNonNull(index.constraint()).disabled()) {
+        TableDefinition table = Objects.requireNonNull(catalog.table(own.tableId()));
+        new ExclusionCheck(transaction.reader(table), index)
+            .lock(own.standingRowIds(), transaction.keyLocks().overlaps());
+      }
+    }
   }
 
   /** Checks some rows of a table against a new constraint. */

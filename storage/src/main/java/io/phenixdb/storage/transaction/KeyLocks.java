@@ -272,6 +272,15 @@ final class KeyLocks {
     }
   }
 
+  /** Publishes the keys of all rows of a restored transaction, which no other one may commit. */
+  void publishAll(TableDefinition table) {
+    for (int key = 0; key < table.keyCount(); key++) {
+      PublishedKeys mine = publication(keys(table, key, new ColumnVector[0], 0));
+      locks.grant(mine.marker, LockMode.ACCESS_EXCLUSIVE);
+      mine.add(0);
+    }
+  }
+
   private PublishedKeys publication(Keys keys) {
     for (PublishedKeys known : published) {
       if (known.isOver(keys.latest)) {

@@ -5,9 +5,12 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +133,23 @@ final class KeyShares {
     published.add(fresh);
     open.shared.add(fresh);
     return fresh;
+  }
+
+  /** The keys that it shares in bulk. */
+  Stream<PublishedShares> published() {
+    return published.stream().filter(shares -> locks.holds(shares.marker));
+  }
+
+  /** Shares keys again by the {@link PublishedShares#fingerprints} of a prepared transaction. */
+  void restore(TableDefinition table, List<Integer> ordinals, LongStream fingerprints) {
+    OpenKeys open = transaction.system().openKeys(table.id());
+    open.noteSharer();
+    PublishedShares shares =
+        publication(
+            new LatestRows(transaction, transaction.reader(table), new KeyProbe(table, ordinals)),
+            open);
+    locks.grant(shares.marker, LockMode.SHARE);
+    fingerprints.forEach(shares::add);
   }
 
   /** A lock by which another transaction shares a key, or null. */

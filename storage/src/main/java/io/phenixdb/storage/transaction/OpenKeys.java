@@ -34,6 +34,11 @@ final class OpenKeys {
     return Claim.ofKey(tableId, markers.incrementAndGet());
   }
 
+  /** Whether a lock comes from {@link #newMarker}. */
+  boolean isMarker(Claim claim) {
+    return claim.isKey() && (claim.rowId() & Long.MAX_VALUE) <= markers.get();
+  }
+
   void noteSharer() {
     if (!everShared) {
       everShared = true;

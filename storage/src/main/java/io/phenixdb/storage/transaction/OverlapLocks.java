@@ -26,6 +26,16 @@ final class OverlapLocks {
   private final List<Entry> shown = new ArrayList<>();
   private final Map<Long, Claim> markers = new HashMap<>();
 
+  private @Nullable Extension extension;
+
+  /** How a prepared transaction shows its rows, of which none may stay hidden. */
+  enum Extension {
+    /** After the transactions whose rows conflict with them. */
+    WAITING,
+    /** At once: it was prepared before those. */
+    RESTORING
+  }
+
   /** The values of a row that are not compared for equality. Immutable. */
   interface Extent {
     /** Whether it violates the constraint together with another row of its group. */
@@ -60,6 +70,12 @@ final class OverlapLocks {
     this.transaction = transaction;
   }
 
+  /** Lifts the limit. The caller then takes the locks of all rows again. */
+  void extend(Extension how) {
+    extension = how;
+    transaction.locks().setHidesRows(false);
+  }
+
   /** Shows a row, once no other open transaction has one that conflicts with it. */
   void take(Group group, Extent extent) {
     OpenKeys open = transaction.system().openKeys(group.tableId());
@@ -77,18 +93,21 @@ final class OverlapLocks {
     synchronized (open) {
       for (Map.Entry<Claim, List<Extent>> other :
           open.extents.getOrDefault(entry.group, Map.of()).entrySet()) {
-        if (!other.getKey().equals(entry.marker)
+        if (extension != Extension.RESTORING
+            && !other.getKey().equals(entry.marker)
             && other.getValue().stream().anyMatch(entry.extent::conflictsWith)
             && transaction.locks().isTaken(other.getKey(), LockMode.SHARE)) {
           return other.getKey();
         }
       }
-      if (shown.size() < MAX_ROWS) {
+      if (extension != null || shown.size() < MAX_ROWS) {
         open.extents
             .computeIfAbsent(entry.group, _ -> new HashMap<>(2))
             .computeIfAbsent(entry.marker, _ -> new ArrayList<>(1))
             .add(entry.extent);
         shown.add(entry);
+      } else {
+        transaction.locks().setHidesRows(true);
       }
       return null;
     }

@@ -112,6 +112,21 @@ final class PeriodKeys {
     }
   }
 
+  /** Takes the locks of all rows that a transaction has written to a table. */
+  static void lockAll(LockingTransaction transaction, TableWriteSet own) {
+    if (transaction.writeSet().catalog().table(own.tableId()) instanceof TableDefinition table
+        && table.validTime() instanceof ValidTime time) {
+      for (ValidTime.Key key : time.keys()) {
+        int[] ordinals = ordinals(table, time, key);
+        for (int i = 0; i < own.chunkCount(); i++) {
+          if (own.standingRows(i, table) instanceof StandingRows rows) {
+            lock(transaction, table, key, keyColumns(ordinals), rows.rows().project(ordinals));
+          }
+        }
+      }
+    }
+  }
+
   /** Checks some rows of a scope against a new key. */
   static void checkRows(
       ConstraintScope scope, TableDefinition table, ValidTime.Key key, long[] rowIds) {

@@ -42,4 +42,13 @@ final class PublishedShares {
   synchronized boolean contains(long hash) {
     return fingerprints.contains(fingerprint(hash));
   }
+
+  int[] columnIds() {
+    return columns.ids();
+  }
+
+  /** In ascending order. Each is its own fingerprint. */
+  synchronized int[] fingerprints() {
+    return fingerprints.toArray();
+  }
 }

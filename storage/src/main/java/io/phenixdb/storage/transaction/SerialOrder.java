@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Serializable snapshot isolation, checked at commit (Ports and Grittner, "Serializable Snapshot
@@ -73,6 +74,20 @@ final class SerialOrder {
   void join(EngineTransaction transaction) {
     transaction.setSerial(new Member(transaction));
     transaction.renewSnapshot();
+  }
+
+  /** Tracks the commit of a prepared transaction that was restored with its reads. */
+  void restore(EngineTransaction transaction) {
+    Member member = new Member(transaction);
+    member.markWriter();
+    transaction.setSerial(member);
+  }
+
+  /**
+   * Tests the read set of a transaction that may have finished, which one thread does at a time.
+   */
+  synchronized boolean exclusively(BooleanSupplier test) {
+    return test.getAsBoolean();
   }
 
   private void forgetUnneeded() {
@@ -168,6 +183,13 @@ final class SerialOrder {
         later.forEach(other -> other.overtaken = true);
         out = first;
         committingPivots = open.stream().filter(other -> other.out != NONE).toList();
+      }
+    }
+
+    /** A transaction that is being prepared must not be a pivot, since it cannot fail later. */
+    void requireReadsUnchanged() {
+      if (transaction.system().sequencer().betweenApplies(this::firstChange) != NONE) {
+        throw conflict();
       }
     }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
@@ -12,6 +13,7 @@ import io.phenixdb.storage.transaction.lock.LockHolder;
 import io.phenixdb.storage.transaction.lock.LockTable;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ final class TransactionLocks {
   private LockWait wait = LockWait.SLEEPING;
   private @Nullable Object caller;
   private boolean single;
+  private boolean hidesRows;
   private long sessionId;
   private @Nullable LockHolder holder;
 
@@ -247,6 +250,42 @@ final class TransactionLocks {
     return known == null || known.untaken().isEmpty()
         ? List.of()
         : known.untaken().stream().filter(this::isOfShard).map(this::translated).toList();
+  }
+
+  /** Says whether it has rows that {@link OverlapLocks} does not show to other writers. */
+  void setHidesRows(boolean hides) {
+    hidesRows = hides;
+  }
+
+  boolean hidesRows() {
+    return hidesRows;
+  }
+
+  /** Whether it may have written what conflicts with the locks of another transaction. */
+  boolean areIncomplete() {
+    return hidesRows || (owner.holder instanceof LockHolder known && known.hasPassed());
+  }
+
+  /** As {@link LockTable#forEachHeld}. */
+  void forEachHeld(BiConsumer<Claim, LockMode> action) {
+    table.forEachHeld(holder(), action);
+  }
+
+  /** As {@link LockTable#grant}. */
+  void grant(Claim claim, LockMode mode) {
+    table.grant(claim, holder(), mode);
+  }
+
+  /** Takes over an advisory lock, which its session is about to release. */
+  void grant(AdvisoryLocks.Request request) {
+    grant(Claim.ofAdvisory(request), request.mode());
+  }
+
+  /** Makes them the locks of a prepared transaction, which has no session and no thread. */
+  void detach() {
+    setCaller(new Object(), LockWait.SLEEPING, false);
+    holder().setSession(0);
+    table.markPrepared(holder());
   }
 
   /** What is locked and not written. */

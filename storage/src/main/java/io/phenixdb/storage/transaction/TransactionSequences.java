@@ -1,23 +1,24 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.SequenceState;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
  * The sequences that a transaction sees: the shared ones, and those that it has created, restarted,
  * or used after a change, which are private until its commit. Confined to the transaction.
  *
- * @param lock keeps other transactions from a shared sequence that becomes private
+ * @param locks keep other transactions from a shared sequence that becomes private
  */
-record TransactionSequences(WriteSet writes, DatabaseState committed, LongConsumer lock) {
+record TransactionSequences(WriteSet writes, DatabaseState committed, TransactionLocks locks) {
 
   /** The sequence that the transaction takes values of. */
   SequenceState find(long sequenceId) {
@@ -26,11 +27,15 @@ record TransactionSequences(WriteSet writes, DatabaseState committed, LongConsum
         && !wanted.countsLike(found.definition())
         && (writes.sequences().containsKey(sequenceId)
             || !wanted.equals(writes.base().sequence(sequenceId)))) {
-      lock.accept(sequenceId);
+      lock(sequenceId);
       found = current(sequenceId).copyTo(create(sequenceId));
       writes.restart(found);
     }
     return found;
+  }
+
+  private void lock(long sequenceId) {
+    locks.takeWhole(Claim.ofSequence(sequenceId), LockMode.ACCESS_EXCLUSIVE, false);
   }
 
   private SequenceState current(long sequenceId) {
@@ -53,7 +58,7 @@ record TransactionSequences(WriteSet writes, DatabaseState committed, LongConsum
   }
 
   void restart(long sequenceId, long value) {
-    lock.accept(sequenceId);
+    lock(sequenceId);
     SequenceState restarted = create(sequenceId);
     restarted.restore(new SequenceAdvance(sequenceId, value, false, SequenceAdvance.Origin.SET));
     writes.restart(restarted);

@@ -194,6 +194,18 @@ final class TransactionSnapshot {
     }
   }
 
+  /** Holds no snapshot while the transaction is prepared. */
+  void suspend() {
+    pin.suspend();
+  }
+
+  /** Takes the newest snapshot for the commit of a prepared transaction, without any check. */
+  void resumeAtNewest() {
+    transaction.system().state().snapshots().resume(pin);
+    Published newest = transaction.system().state().published();
+    moveTo(newest.timestamp(), newest.catalog());
+  }
+
   void requireWritable(TableDefinition table) {
     if (nested != null) {
       nested.requireWritable(table, timestamp);

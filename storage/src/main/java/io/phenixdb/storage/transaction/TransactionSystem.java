@@ -57,6 +57,9 @@ public final class TransactionSystem {
   private volatile @Nullable Coordinator coordinator;
   private volatile @Nullable Coordinator standby;
 
+  /** Null until it is first needed. */
+  private volatile @Nullable PreparedTransactions prepared;
+
   private volatile @Nullable Function<Catalog, PendingMigrations> migrations;
   private volatile @Nullable Supplier<ServerRoles> roles;
   private volatile boolean closed;
@@ -168,6 +171,50 @@ public final class TransactionSystem {
     return new EngineTransaction(options, this, pin, catalog, new TransactionLocks(locks));
   }
 
+  /** Begins an internal transaction that stays on this engine, even with shards. */
+  EngineTransaction beginOwn(long id) {
+    checkOpen();
+    SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
+    return begin(
+        new EngineTransaction.Options(id, IsolationLevel.SNAPSHOT, false, false),
+        pin,
+        catalogAt(pin));
+  }
+
+  /** The two-phase commits. */
+  public synchronized PreparedTransactions prepared() {
+    PreparedTransactions known = prepared;
+    if (known == null) {
+      known = new PreparedTransactions(this);
+      prepared = known;
+    }
+    return known;
+  }
+
+  /** The same, or null if there have been none. */
+  @Nullable PreparedTransactions preparedIfUsed() {
+    return prepared;
+  }
+
+  /** Opens the prepared transactions with their locks, before the engine takes commits. */
+  public void restorePrepared() {
+    if (prepared != null || !state.published().catalog().preparedTables().isEmpty()) {
+      prepared().restore();
+    }
+  }
+
+  /** Gives up the locks of prepared transactions, once the engine takes no more commits. */
+  public void releasePrepared() {
+    PreparedTransactions known = prepared;
+    if (known != null) {
+      known.release();
+    }
+  }
+
+  SerialOrder serialOrder() {
+    return serialOrder;
+  }
+
   /** Begins the transactions of a database with shards. */
   @FunctionalInterface
   public interface Coordinator {
@@ -203,6 +250,9 @@ public final class TransactionSystem {
   public void coordinateBy(@Nullable Coordinator sharded) {
     var unused =
         sequencer.quiesced(() -> {
+          if (sharded != null && prepared != null) {
+            prepared().requireNone();
+          }
           coordinator = sharded;
           return 0;
         });
@@ -323,7 +373,7 @@ public final class TransactionSystem {
   /** Refuses everything from now on, for another database takes this one's place. */
   public void retire() {
     retired = true;
-    closed = true;
+    close();
   }
 
   /** Whether it is closed, or lacks a commit that could not be applied. */
@@ -338,6 +388,7 @@ public final class TransactionSystem {
   /** Refuses everything from now on. */
   public void close() {
     closed = true;
+    releasePrepared();
   }
 
   void countCommit() {

@@ -485,6 +485,7 @@ final class Statements {
       case Command.Begin _,
           Command.Commit _,
           Command.Rollback _,
+          Command.TwoPhase _,
           Command.Savepoint _,
           Command.ReleaseSavepoint _,
           Command.RollbackToSavepoint _,

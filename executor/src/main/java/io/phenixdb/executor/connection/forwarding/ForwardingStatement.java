@@ -136,7 +136,9 @@ final class ForwardingStatement implements PreparedStatement {
   }
 
   private boolean mayCommit() {
-    return tag().equals(StatementTag.COMMIT)
+    return StatementTag.commits(tag())
+        || tag().equals(StatementTag.COMMIT_PREPARED)
+        || tag().equals(StatementTag.ROLLBACK_PREPARED)
         || (session.autoCommit() && !session.inTransaction() && !tag().equals(StatementTag.BEGIN));
   }
 

@@ -46,7 +46,7 @@ final class LeaderTransaction {
   }
 
   private <T> T run(String tag, Supplier<String> name, Call<T> call) throws Route.NoLeader {
-    if (tag.equals(StatementTag.COMMIT)) {
+    if (StatementTag.commits(tag)) {
       machine.cursors().closeUnlessHeld();
     }
     T result;
@@ -63,7 +63,7 @@ final class LeaderTransaction {
   private void succeeded(String tag, Supplier<String> name) {
     switch (tag) {
       case StatementTag.BEGIN -> machine.begin();
-      case StatementTag.COMMIT -> machine.end(true);
+      case StatementTag.COMMIT, StatementTag.PREPARE_TRANSACTION -> machine.end(true);
       case StatementTag.ROLLBACK -> machine.end(false);
       case StatementTag.SAVEPOINT -> machine.savepoint(name.get(), 0, 0);
       case StatementTag.ROLLBACK_TO -> machine.rollbackTo(name.get());

@@ -7,7 +7,9 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -119,6 +121,28 @@ public final class SessionLocks {
   public void releaseAll() {
     held.forEach((request, count) -> IntStream.range(0, count).forEach(i -> drop(request)));
     held.clear();
+  }
+
+  /**
+   * The locks that a prepared transaction takes along.
+   *
+   * @throws DatabaseException 0A000 if the session holds one of them too
+   */
+  public List<AdvisoryLocks.Request> ofTransactionAlone() {
+    List<AdvisoryLocks.Request> taken =
+        all.keySet().stream()
+            .filter(each -> !Objects.equals(all.get(each), held.get(each)))
+            .toList();
+    for (AdvisoryLocks.Request each : taken) {
+      if (held.containsKey(each)
+          || held.containsKey(
+              new AdvisoryLocks.Request(each.number(), each.pair(), !each.shared()))) {
+        throw new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot PREPARE while holding both session-level and transaction-level locks on the same object");
+      }
+    }
+    return taken;
   }
 
   /** Whether the session holds none. */

@@ -8,15 +8,19 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.spill.TemporaryFolder;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.SharedLog.Progress;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.TwoPhaseCommit;
 import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.engine.report.EngineMetrics;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /**
  * Shows the engine's own counters and sizes as meters; they are read when the registry is scraped.
@@ -158,6 +162,37 @@ public final class EngineMeters {
           .tag("phi", phi)
           .register(registry);
     }
+  }
+
+  /** Registers the meters of prepared transactions. Only the main database is scraped for all. */
+  public static void bindPrepared(MeterRegistry registry, Databases databases) {
+    Gauge.builder("phenix.transactions.prepared", databases, EngineMeters::preparedCount)
+        .description("Transactions of all open databases that are prepared for a two-phase commit")
+        .register(registry);
+    Gauge.builder(
+            "phenix.transactions.prepared.oldest.seconds", databases, EngineMeters::oldestPrepared)
+        .description("Age of the oldest prepared transaction")
+        .register(registry);
+  }
+
+  private static double preparedCount(Databases databases) {
+    return ofPrepared(databases, prepared -> prepared.list().size()).sum();
+  }
+
+  private static double oldestPrepared(Databases databases) {
+    return ofPrepared(databases, TwoPhaseCommit::oldestSeconds).max().orElse(0);
+  }
+
+  private static DoubleStream ofPrepared(
+      Databases databases, ToDoubleFunction<TwoPhaseCommit> value) {
+    return databases.openEngines().stream()
+        .mapToDouble(engine -> {
+          try {
+            return value.applyAsDouble(engine.twoPhaseCommit());
+          } catch (DatabaseException closing) {
+            return 0;
+          }
+        });
   }
 
   /** Registers the meters of the memory that running statements share. */

@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.TwoPhaseCommit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -70,6 +71,9 @@ record DatabaseCreation(DatabaseOpenings openings, String name, @Nullable String
   }
 
   private static void prepare(StorageEngine engine, @Nullable String owner) {
+    // A branch has the commits of its template. No transaction manager would end the others here.
+    TwoPhaseCommit prepared = engine.twoPhaseCommit();
+    prepared.list().forEach(each -> prepared.finish(each.name(), false, _ -> {}));
     List<CatalogChange> changes = new ArrayList<>();
     // A copy of a template's token would survive the revocation of the original.
     engine

@@ -123,6 +123,15 @@ public final class DatabaseGroup implements Databases {
     return Stream.concat(Stream.of(mainName), others.keySet().stream()).toList();
   }
 
+  @Override
+  public List<StorageEngine> openEngines() {
+    return Stream.concat(
+            Stream.of(main),
+            others.values().stream().flatMap(other -> Stream.ofNullable(other.ifOpen())))
+        .map(Database::engine)
+        .toList();
+  }
+
   private boolean isMain(String name) {
     return name.equals(mainName) || (name.equals(USUAL_NAME) && !others.containsKey(name));
   }
@@ -228,7 +237,27 @@ public final class DatabaseGroup implements Databases {
     roleChanges.forgetDatabase(name);
   }
 
+  /** Only the note of a closing tells that a database has none without opening it. */
+  private static void requireNoPrepared(OtherDatabase other) {
+    if (other.note() instanceof ClosedDatabase note && !note.hasTimedWork()) {
+      return;
+    }
+    int count;
+    try {
+      count = other.use(open -> open.database().engine().twoPhaseCommit().list().size());
+    } catch (DatabaseException damaged) {
+      return; // A database that does not open must be droppable.
+    }
+    if (count > 0) {
+      throw new DatabaseException(
+          SqlState.OBJECT_IN_USE,
+          "database \"%s\" is being used by %s prepared transactions; end those in its pg_prepared_xacts"
+              .formatted(other.name(), count));
+    }
+  }
+
   private void remove(OtherDatabase other) {
+    requireNoPrepared(other);
     StorageEngine engine = other.ifOpen() instanceof Database open ? open.engine() : null;
     try {
       other.end(SqlState.INVALID_CATALOG_NAME);

@@ -136,6 +136,12 @@ public final class Cursors {
     closeIf(entry -> !entry.held());
   }
 
+  /** Whether the open transaction has declared a cursor that outlives it. */
+  public boolean hasNewHeld() {
+    return entries.values().stream()
+        .anyMatch(entry -> entry.held() && entry.number() >= firstOfTransaction);
+  }
+
   /** The current position, for {@link #closeSince}. */
   long mark() {
     return nextNumber;

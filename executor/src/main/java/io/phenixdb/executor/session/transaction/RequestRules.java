@@ -21,12 +21,18 @@ public final class RequestRules {
       Set.of(
           StatementTag.BEGIN,
           StatementTag.DISCARD,
+          StatementTag.COMMIT_PREPARED,
+          StatementTag.ROLLBACK_PREPARED,
           "ALTER SYSTEM",
           "CREATE DATABASE",
           "DROP DATABASE");
 
   private static final Set<String> ENDING =
-      Set.of(StatementTag.COMMIT, StatementTag.ROLLBACK, StatementTag.ROLLBACK_TO);
+      Set.of(
+          StatementTag.COMMIT,
+          StatementTag.PREPARE_TRANSACTION,
+          StatementTag.ROLLBACK,
+          StatementTag.ROLLBACK_TO);
 
   private final TransactionalSession session;
   private final TransactionMachine machine;
@@ -61,9 +67,12 @@ public final class RequestRules {
     }
   }
 
-  /** Rolls back if a statement would commit an aborted transaction; returns whether it did. */
+  /**
+   * Rolls back if a statement would commit or prepare an aborted transaction; returns whether it
+   * did.
+   */
   public boolean rollsBackInstead(PreparedStatement statement) {
-    if (!machine.state().isAborted() || !statement.tag().equals(StatementTag.COMMIT)) {
+    if (!machine.state().isAborted() || !StatementTag.commits(statement.tag())) {
       return false;
     }
     if (new TokenCursor(statement.sql()).skipPast("AND", "CHAIN")) {
@@ -74,6 +83,11 @@ public final class RequestRules {
       session.rollback();
     }
     return true;
+  }
+
+  /** Whether it is PREPARE TRANSACTION outside of a transaction, whose tag is then ROLLBACK. */
+  public boolean preparesNothing(String tag) {
+    return machine.state() == TransactionState.IDLE && tag.equals(StatementTag.PREPARE_TRANSACTION);
   }
 
   /** The request has failed, in a statement or in the protocol. */

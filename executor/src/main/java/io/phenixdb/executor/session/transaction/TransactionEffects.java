@@ -24,6 +24,11 @@ public final class TransactionEffects {
     /** The transaction has committed. */
     default void commit() {}
 
+    /** Whether it must wait for the commit itself, so that its transaction cannot be prepared. */
+    default boolean needsCommit() {
+      return false;
+    }
+
     /** The transaction, or the part of it that the effect belongs to, has ended in any way. */
     default void end() {}
 
@@ -38,6 +43,11 @@ public final class TransactionEffects {
    */
   public record Sending(Notification notification, Runnable release) implements Effect {
     @Override
+    public boolean needsCommit() {
+      return true;
+    }
+
+    @Override
     public void end() {
       release.run();
     }
@@ -45,6 +55,11 @@ public final class TransactionEffects {
 
   public void add(Effect effect) {
     effects.add(effect);
+  }
+
+  /** Whether any effect {@linkplain Effect#needsCommit needs the commit}. */
+  public boolean needCommit() {
+    return effects.stream().anyMatch(Effect::needsCommit);
   }
 
   /** The current position, for a later rollback. */

@@ -64,7 +64,6 @@ public final class PostgresCatalog {
           "pg_ts_dict",
           "pg_ts_parser",
           "pg_ts_template",
-          "pg_prepared_xacts",
           "pg_publication_tables",
           "pg_replication_origin",
           "pg_replication_origin_status",
@@ -295,6 +294,7 @@ public final class PostgresCatalog {
           listed -> new RoleRows(objects, schemas).settings(listed, context);
       case "pg_prepared_statements" ->
           listed -> rows.preparedStatements(listed, new TypeNames(objects, schemas));
+      case "pg_prepared_xacts" -> new PreparedTransactionRows(engine, context)::add;
       case "pg_stat_ssl" -> new ActivityRows(objects, sessions, context)::tls;
       case "pg_cursors" -> rows::cursors;
       case "pg_sequences" -> listed -> new ListedRows(objects, schemas).sequences(listed, context);

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,8 +31,10 @@ public final class TestPostgres implements AutoCloseable {
   private final Path bin;
   private final Path directory;
   private final int port;
+  private final String settings;
 
-  private TestPostgres(Path bin, int port) {
+  private TestPostgres(Path bin, int port, String settings) {
+    this.settings = settings;
     this.bin = bin;
     this.directory = Programs.TEMPORARY.resolve("phenix-postgres-" + port);
     this.port = port;
@@ -78,7 +81,10 @@ public final class TestPostgres implements AutoCloseable {
     }
   }
 
-  /** Starts a server for tests, with logical decoding and without {@code fsync}. */
+  /**
+   * Starts a server for tests, with logical decoding and two-phase commit, and without {@code
+   * fsync}.
+   */
   public static TestPostgres start() throws IOException, InterruptedException {
     return start(defaultBin());
   }
@@ -97,26 +103,44 @@ public final class TestPostgres implements AutoCloseable {
   /** As {@link #start()}, with the programs of a directory. */
   public static TestPostgres start(Path bin) throws IOException, InterruptedException {
     return start(
-        bin, List.of("--encoding=UTF8", "--locale=C"), "-c wal_level=logical -c fsync=off");
+        bin,
+        List.of("--encoding=UTF8", "--locale=C"),
+        "-c wal_level=logical -c fsync=off -c max_prepared_transactions=100");
   }
 
   private static TestPostgres start(Path bin, List<String> initialization, String settings)
       throws IOException, InterruptedException {
-    TestPostgres server = new TestPostgres(bin, Programs.freePort());
+    TestPostgres server = new TestPostgres(bin, Programs.freePort(), settings);
     try {
       List<String> arguments = new ArrayList<>(initialization);
       arguments.addAll(List.of("--auth=trust", "--username=postgres", "--no-sync"));
       server.run("initdb", arguments);
-      String options =
-          "-c listen_addresses=127.0.0.1 -c unix_socket_directories='' -p %s %s"
-              .formatted(server.port, settings);
-      String log = server.directory.resolve("log").toString();
-      server.run("pg_ctl", List.of("-w", "-l", log, "-o", options, "start"));
+      server.launch();
       return server;
     } catch (IOException e) {
       Programs.delete(server.directory);
       throw e;
     }
+  }
+
+  private void launch() throws IOException, InterruptedException {
+    String options =
+        "-c listen_addresses=127.0.0.1 -c unix_socket_directories='' -p %s %s"
+            .formatted(port, settings);
+    run("pg_ctl", List.of("-w", "-l", directory.resolve("log").toString(), "-o", options, "start"));
+  }
+
+  /** Ends all processes of the server with SIGKILL, and starts it again on the same port. */
+  public void killAndRestart() throws IOException, InterruptedException {
+    Path pidFile = directory.resolve("postmaster.pid");
+    String pid = Files.readAllLines(pidFile).get(0);
+    ProcessHandle postmaster = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    Programs.run(List.of("kill", "-STOP", pid)); // It must start no process that the list lacks.
+    List<ProcessHandle> all =
+        Stream.concat(postmaster.descendants(), Stream.of(postmaster)).toList();
+    all.forEach(ProcessHandle::destroyForcibly);
+    all.stream().map(ProcessHandle::onExit).toList().forEach(CompletableFuture::join);
+    launch();
   }
 
   /**

@@ -193,6 +193,14 @@ public sealed interface Command extends PlannedStatement {
   record Rollback(boolean chain) implements Command {}
 
   /**
+   * PREPARE TRANSACTION, COMMIT PREPARED or ROLLBACK PREPARED.
+   *
+   * @param tag which of them, as in {@link StatementTag}
+   * @param name the global identifier of the transaction
+   */
+  record TwoPhase(String tag, String name) implements Command {}
+
+  /**
    * LOCK TABLE.
    *
    * @param atOnce fails when another transaction has the lock

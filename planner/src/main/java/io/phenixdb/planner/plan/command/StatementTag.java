@@ -25,6 +25,9 @@ public final class StatementTag {
   public static final String COMMIT = "COMMIT";
   public static final String ROLLBACK = "ROLLBACK";
   public static final String ROLLBACK_TO = "ROLLBACK TO";
+  public static final String PREPARE_TRANSACTION = "PREPARE TRANSACTION";
+  public static final String COMMIT_PREPARED = "COMMIT PREPARED";
+  public static final String ROLLBACK_PREPARED = "ROLLBACK PREPARED";
   public static final String SAVEPOINT = "SAVEPOINT";
   public static final String RELEASE = "RELEASE";
   public static final String SET = "SET";
@@ -45,6 +48,11 @@ public final class StatementTag {
       case PlannedStatement.Explain ignored -> "EXPLAIN";
       case Command command -> command(command);
     };
+  }
+
+  /** Whether a statement ends the session's transaction, and keeps its work. */
+  public static boolean commits(String tag) {
+    return tag.equals(COMMIT) || tag.equals(PREPARE_TRANSACTION);
   }
 
   private static String copy(PhysicalPlan.Records records) {
@@ -99,6 +107,7 @@ public final class StatementTag {
       case Command.Begin ignored -> BEGIN;
       case Command.Commit ignored -> COMMIT;
       case Command.Rollback ignored -> ROLLBACK;
+      case Command.TwoPhase step -> step.tag();
       case Command.LockTables ignored -> "LOCK TABLE";
       case Command.Discard ignored -> DISCARD;
       case Command.Savepoint ignored -> SAVEPOINT;

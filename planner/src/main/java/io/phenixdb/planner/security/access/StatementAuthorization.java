@@ -228,6 +228,7 @@ public final class StatementAuthorization {
       case Command.Begin ignored -> {}
       case Command.Commit ignored -> {}
       case Command.Rollback ignored -> {}
+      case Command.TwoPhase _ -> {} // the owner is known when it runs
       case Command.Savepoint ignored -> {}
       case Command.ReleaseSavepoint ignored -> {}
       case Command.RollbackToSavepoint ignored -> {}
@@ -370,6 +371,7 @@ public final class StatementAuthorization {
       case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
       case CatalogChange.DropRole ignored -> {}
       case CatalogChange.Bind _, CatalogChange.SetMigration _ -> {}
+      case CatalogChange.CreatePreparedTable _ -> {} // no statement is planned to it
       case CatalogChange.SetRoles _, CatalogChange.AddMissingRoles _ -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}

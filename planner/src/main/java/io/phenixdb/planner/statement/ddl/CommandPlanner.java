@@ -87,6 +87,7 @@ import io.phenixdb.parser.statement.SetTransaction;
 import io.phenixdb.parser.statement.ShowCreate;
 import io.phenixdb.parser.statement.ShowObjects;
 import io.phenixdb.parser.statement.ShowParameter;
+import io.phenixdb.parser.statement.TwoPhaseStatement;
 import io.phenixdb.parser.statement.UseSchema;
 import io.phenixdb.parser.statement.VerifyBackup;
 import io.phenixdb.parser.tier.AlterTier;
@@ -264,6 +265,7 @@ public final class CommandPlanner {
       case BeginTransaction begin -> SessionPlanner.begin(begin);
       case CommitTransaction commit -> new Command.Commit(commit.chain);
       case RollbackTransaction rollback -> SessionPlanner.rollback(rollback);
+      case TwoPhaseStatement step -> new Command.TwoPhase(step.title(), step.name);
       case LockTables lock -> SessionPlanner.lock(lock, scope);
       case ChannelStatement channel -> SessionPlanner.channel(channel);
       case DiscardState discard -> SessionPlanner.discard(discard);

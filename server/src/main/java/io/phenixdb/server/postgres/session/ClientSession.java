@@ -214,7 +214,7 @@ public final class ClientSession implements AutoCloseable {
   }
 
   private static boolean commits(StatementText text) {
-    return new TokenCursor(text.sql()).takeAny("COMMIT", "END") != null;
+    return new TokenCursor(text.sql()).takeAny("COMMIT", "END", "PREPARE TRANSACTION") != null;
   }
 
   /** The statements that Parse messages have named. */

@@ -88,6 +88,9 @@ final class StatementRunner {
         return;
       }
     }
+    if (requests.preparesNothing(tag)) {
+      tag = StatementTag.ROLLBACK;
+    }
     copyIn.begin();
     Result result = portal.cursor().execute(rules.limits().get().statementMillis());
     if (described && !isCopy(statement)) {

@@ -1,7 +1,6 @@
 package io.phenixdb.storage.transaction.lock;
 
 import io.phenixdb.storage.engine.AdvisoryLocks;
-import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -38,8 +37,8 @@ final class AdvisoryHolder implements AdvisoryLocks {
       }
       taken =
           wait == null
-              ? table.tryTake(claim(request), holder, mode(request))
-              : table.take(claim(request), holder, mode(request), wait);
+              ? table.tryTake(Claim.ofAdvisory(request), holder, request.mode())
+              : table.take(Claim.ofAdvisory(request), holder, request.mode(), wait);
       return taken;
     } finally {
       if (!taken) {
@@ -51,14 +50,6 @@ final class AdvisoryHolder implements AdvisoryLocks {
   @Override
   public void release(Request request) {
     total.decrementAndGet();
-    table.release(claim(request), holder, mode(request));
-  }
-
-  private static Claim claim(Request request) {
-    return Claim.ofAdvisory(request.number(), request.pair());
-  }
-
-  private static LockMode mode(Request request) {
-    return request.shared() ? LockMode.SHARE : LockMode.EXCLUSIVE;
+    table.release(Claim.ofAdvisory(request), holder, request.mode());
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.transaction.lock;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.LockInfo;
 
 /**
@@ -49,6 +50,11 @@ public record Claim(long tableId, long rowId) {
     return rowId > 0 && tableId > CATALOG;
   }
 
+  /** Whether it is a unique key of a table. */
+  public boolean isKey() {
+    return rowId < 0 && tableId > CATALOG;
+  }
+
   /** The whole of a table. */
   public static Claim ofTable(long tableId) {
     return new Claim(tableId, WHOLE_TABLE);
@@ -82,8 +88,9 @@ public record Claim(long tableId, long rowId) {
     return tableId == CATALOG;
   }
 
-  static Claim ofAdvisory(long number, boolean pair) {
-    return new Claim(pair ? ADVISORY_PAIR : ADVISORY, number);
+  /** The number of an advisory lock. */
+  public static Claim ofAdvisory(AdvisoryLocks.Request request) {
+    return new Claim(request.pair() ? ADVISORY_PAIR : ADVISORY, request.number());
   }
 
   boolean isAdvisory() {

@@ -4,12 +4,14 @@ import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.transaction.lock.LockTable.Entry;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The holders of each lock in a {@link LockTable}. Thread-safe.
@@ -232,6 +234,38 @@ final class LockEntries {
     return !releaseFree(claim, holder) && locks.get(claim) instanceof LockQueue queue
         ? queue
         : null;
+  }
+
+  /** As {@link LockTable#forEachHeld}. The bitmaps are read from copies, without the mutex. */
+  void forEachHeld(LockHolder holder, BiConsumer<Claim, LockMode> action) {
+    Map<Long, Roaring64Bitmap> bitmaps;
+    mutex.lock();
+    try {
+      intentions.forEach(entry -> {
+        if (entry.holder() == holder) {
+          action.accept(Claim.ofTable(entry.tableId()), entry.mode());
+        }
+      });
+      for (Claim claim : holder.claims) {
+        Entry entry = locks.get(claim);
+        if (!(entry instanceof LockQueue) && holds(entry, holder, LockMode.SHARE)) {
+          action.accept(claim, entry == holder ? LockMode.ACCESS_EXCLUSIVE : LockMode.SHARE);
+        }
+      }
+      for (LockQueue queue : holder.queues) {
+        queue.forEachHolder((other, mode) -> {
+          if (other == holder) {
+            action.accept(queue.claim(), mode);
+          }
+        });
+      }
+      bitmaps = many.copyOf(holder);
+    } finally {
+      mutex.unlock();
+    }
+    bitmaps.forEach((tableId, rowIds) ->
+        rowIds.forEach(
+            rowId -> action.accept(new Claim(tableId, rowId), LockMode.ACCESS_EXCLUSIVE)));
   }
 
   /** Reports the granted locks, but no row or key without waiters. */

@@ -39,6 +39,12 @@ public final class LockHolder implements LockTable.Entry {
   /** Guarded by the table's mutex. */
   boolean lostDeadlock;
 
+  /** Whether it is a prepared transaction. Guarded by the table's mutex. */
+  boolean isPrepared;
+
+  /** Confined to the transaction's thread. */
+  private boolean passed;
+
   private volatile @Nullable ExplicitLocks explicit;
   private volatile boolean contended;
   private volatile Object caller;
@@ -79,6 +85,15 @@ public final class LockHolder implements LockTable.Entry {
    */
   public List<Claim> untaken() {
     return untaken;
+  }
+
+  void markPassed() {
+    passed = true;
+  }
+
+  /** Whether it has ever skipped a lock or a wait, because it would have waited for itself. */
+  public boolean hasPassed() {
+    return passed;
   }
 
   /** Marks a lock as explicit: it holds against transactions of the same caller too. */

@@ -209,8 +209,15 @@ public final class LockTable {
       }
       waiter = new Waiter(holder, mode, queue);
       waiter.isTentative = request == Request.TENTATIVE || request == Request.HANDOVER;
+      waiter.isBackground = wait == LockWait.SLEEPING;
+      if (waiter.isBackground && waiter.waitsForPrepared()) {
+        throw heldByPrepared();
+      }
       WaitForGraph.Obstacles obstacles = waits.obstacles(waiter);
       if (obstacles.ownCaller() && !waitsForOwnCaller(claim, waiter, wait, request)) {
+        if (request != Request.EXPLICIT) {
+          holder.markPassed();
+        }
         return false;
       }
       Set<Waiter> overtaking = Set.of();
@@ -245,7 +252,7 @@ public final class LockTable {
       stopWaiting(waiter, instant);
     }
     if (waiter.isVictim) {
-      throw deadlock();
+      throw waiter.yieldsToPrepared ? heldByPrepared() : deadlock();
     }
     if (instant) {
       leave(waiter.queue, holder, ALL_MODES);
@@ -336,6 +343,56 @@ public final class LockTable {
     return new DatabaseException(
         SqlState.DEADLOCK_DETECTED,
         "this transaction and others wait for each other's locks; run the transaction again");
+  }
+
+  private static DatabaseException heldByPrepared() {
+    return new DatabaseException(
+        SqlState.SERIALIZATION_FAILURE,
+        "a prepared transaction has locked what it needs; run the transaction again");
+  }
+
+  /**
+   * Notes that a transaction is prepared. It may keep its locks for days, so background work that
+   * needs one fails with 40001 and tries again later.
+   */
+  public void markPrepared(LockHolder holder) {
+    List<Waiter> victims;
+    mutex.lock();
+    try {
+      holder.isPrepared = true;
+      victims =
+          !holder.isContended()
+              ? List.of()
+              : waits.waiters().stream()
+                  .filter(waiter -> waiter.isBackground && waiter.waitsForPrepared())
+                  .toList();
+      for (Waiter victim : victims) {
+        victim.yieldsToPrepared = true;
+        victim.isVictim = true;
+        waits.remove(victim);
+      }
+    } finally {
+      mutex.unlock();
+    }
+    tell(victims);
+  }
+
+  /** Gives a prepared transaction a lock at once, even beside holders that conflict with it. */
+  public void grant(Claim claim, LockHolder holder, LockMode mode) {
+    if (takeFree(claim, holder, mode)) {
+      return;
+    }
+    mutex.lock();
+    try {
+      entries.queueFor(claim, holder, mode).grant(holder, mode);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Reports each lock of a transaction at least once. Called by that transaction's thread. */
+  public void forEachHeld(LockHolder holder, BiConsumer<Claim, LockMode> action) {
+    entries.forEachHeld(holder, action);
   }
 
   /** Ends a wait, whether it was successful or given up. */

@@ -68,6 +68,16 @@ final class ManyLocks {
     return null;
   }
 
+  /** The rows of a holder, by table. */
+  Map<Long, Roaring64Bitmap> copyOf(LockHolder holder) {
+    Map<Long, Roaring64Bitmap> copies = new HashMap<>();
+    tables.forEach((tableId, all) ->
+        all.stream()
+            .filter(rows -> rows.holder == holder)
+            .forEach(rows -> copies.put(tableId, rows.rowIds.clone())));
+    return copies;
+  }
+
   void release(LockHolder holder) {
     int left = 0;
     for (List<Rows> rows : tables.values()) {

@@ -28,6 +28,12 @@ final class Waiter {
   /** Whether it is withdrawn in place of any deadlock victim. */
   boolean isTentative;
 
+  /** Whether it is background work, which nobody can cancel. */
+  boolean isBackground;
+
+  /** Whether it is a victim because its blocker was prepared. */
+  volatile boolean yieldsToPrepared;
+
   /** Null if it keeps its place in the line. */
   @Nullable Yielding yielding;
 
@@ -40,6 +46,11 @@ final class Waiter {
   /** The transactions that must end before it gets the lock. */
   List<LockHolder> blockers() {
     return queue.before(this);
+  }
+
+  /** Whether a prepared transaction has the lock in a conflicting mode. */
+  boolean waitsForPrepared() {
+    return queue.conflicting(holder, mode).stream().anyMatch(other -> other.isPrepared);
   }
 
   /** The modes that later requests must not conflict with. */
