@@ -202,10 +202,8 @@ final class Notes {
       for (int i = 0; i < values.length; i++) {
         statement.setObject(i + 1, values[i]);
       }
-      statement.setQueryTimeout(reading.timeoutSeconds());
-      try (ResultSet row = statement.executeQuery()) {
-        return row.next() ? row.getString(1) : null;
-      }
+      return reading.<@Nullable String>query(
+          statement, row -> row.next() ? row.getString(1) : null);
     }
   }
 }

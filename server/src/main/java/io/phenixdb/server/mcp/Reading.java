@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +43,6 @@ final class Reading {
     return maxRows;
   }
 
-  int timeoutSeconds() {
-    return timeoutSeconds;
-  }
-
   /** Cancels the query that a thread is running, if there is one. */
   void cancel(Thread thread) {
     try {
@@ -73,15 +70,26 @@ final class Reading {
         for (int i = 0; i < parameters.size(); i++) {
           statement.setObject(i + 1, parameters.get(i));
         }
-        statement.setQueryTimeout(timeoutSeconds);
         statement.setMaxRows(maxRows + 1);
-        running.put(Thread.currentThread(), statement);
-        try (ResultSet rows = statement.executeQuery()) {
-          return new AnswerText(maxRows).of(rows);
-        } finally {
-          running.remove(Thread.currentThread());
-        }
+        return query(statement, new AnswerText(maxRows)::of);
       }
     }
+  }
+
+  /** Reads the rows of a statement, which meanwhile has the time limit and can be cancelled. */
+  <T extends @Nullable Object> T query(PreparedStatement statement, RowReader<T> reader)
+      throws SQLException {
+    statement.setQueryTimeout(timeoutSeconds);
+    running.put(Thread.currentThread(), statement);
+    try (ResultSet rows = statement.executeQuery()) {
+      return reader.read(rows);
+    } finally {
+      running.remove(Thread.currentThread());
+    }
+  }
+
+  /** Makes a value of some rows. */
+  interface RowReader<T extends @Nullable Object> {
+    T read(ResultSet rows) throws SQLException;
   }
 }

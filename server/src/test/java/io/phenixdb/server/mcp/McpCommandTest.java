@@ -207,7 +207,8 @@ class McpCommandTest {
     for (int id = 100; id < 112; id++) {
       send(Map.of("jsonrpc", "2.0", "id", id, "method", "tools/call", "params", call));
     }
-    while (sleepers() == 0) {
+    while (count("SELECT COUNT(*) FROM pg_stat_activity WHERE query LIKE 'SELECT pg_sleep%'")
+        == 0) {
       Thread.yield();
     }
     for (int id = 100; id < 112; id++) {
@@ -223,11 +224,34 @@ class McpCommandTest {
     assertTrue(query("VALUES 1").contains("[[1]]"));
   }
 
-  private int sleepers() throws SQLException {
+  @Test
+  void aCancelledToolThatWaitsToWriteStoresNothing() throws Exception {
+    String waiters = "SELECT COUNT(*) FROM pg_locks WHERE NOT granted";
+    database.setAutoCommit(false);
+    run("LOCK TABLE assistant_note");
+    Map<String, Object> call = Map.of("name", "remember", "arguments", Map.of("text", "late"));
+    send(Map.of("jsonrpc", "2.0", "id", 100, "method", "tools/call", "params", call));
+    while (count(waiters) == 0) {
+      Thread.yield();
+    }
+    send(
+        Map.of(
+            "jsonrpc",
+            "2.0",
+            "method",
+            "notifications/cancelled",
+            "params",
+            Map.of("requestId", 100)));
+    while (count(waiters) > 0) {
+      Thread.yield();
+    }
+    database.setAutoCommit(true);
+    assertEquals(0, count("SELECT COUNT(*) FROM assistant_note"));
+  }
+
+  private int count(String query) throws SQLException {
     try (Statement statement = database.createStatement();
-        ResultSet count =
-            statement.executeQuery(
-                "SELECT COUNT(*) FROM pg_stat_activity WHERE query LIKE 'SELECT pg_sleep%'")) {
+        ResultSet count = statement.executeQuery(query)) {
       assertTrue(count.next());
       return count.getInt(1);
     }
