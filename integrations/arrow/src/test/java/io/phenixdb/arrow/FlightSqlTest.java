@@ -15,6 +15,7 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.http.OptionalInterfaces;
 import io.phenixdb.server.http.PhenixServer;
+import io.phenixdb.server.http.ServerLimits;
 import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.server.http.ServerTls;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -31,6 +32,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.apache.arrow.flight.Action;
 import org.apache.arrow.flight.CancelFlightInfoRequest;
 import org.apache.arrow.flight.CancelStatus;
@@ -141,6 +147,31 @@ class FlightSqlTest {
     assertEquals(
         rows(client.execute("SELECT original::text FROM original")),
         rows(client.execute("SELECT copied::text FROM copied")));
+  }
+
+  @Test
+  void aBurstOfCallsQueuesForOneSlot() throws Exception {
+    ServerOptions options =
+        ServerOptions.onLoopback(0)
+            .withInterfaces(new OptionalInterfaces(0, false))
+            .withLimits(new ServerLimits(100, 10, 1, 0, 0));
+    try (Database own = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        PhenixServer narrow = PhenixServer.start(own, options);
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      Location place = Location.forGrpcInsecure("127.0.0.1", narrow.flightPort());
+      Callable<Integer> caller =
+          () -> {
+            try (FlightClient link = FlightClient.builder(allocator, place).build()) {
+              FlightSqlClient sql = new FlightSqlClient(link);
+              return IntStream.range(0, 20)
+                  .map(i -> sql.execute("SELECT " + i).getEndpoints().size())
+                  .sum();
+            }
+          };
+      for (Future<Integer> answered : threads.invokeAll(Collections.nCopies(8, caller))) {
+        assertEquals(20, answered.get());
+      }
+    }
   }
 
   @Test

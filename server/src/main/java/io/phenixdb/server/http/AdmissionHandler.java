@@ -103,7 +103,8 @@ final class AdmissionHandler extends HandlerWrapper {
    * Admits a request of another port.
    *
    * @param control whether it may use the reserve
-   * @throws DatabaseException 53400 when the client asks too often, 53300 when the server is full
+   * @throws DatabaseException 53400 when the client asks too often, 53300 when the queue is full or
+   *     stands still
    */
   RequestSlots.Slot admit(String clientAddress, boolean control) {
     if (!rates.take(clientAddress, limits.get().clientRequestsPerSecond())) {
@@ -111,7 +112,7 @@ final class AdmissionHandler extends HandlerWrapper {
           SqlState.CONFIGURATION_LIMIT_EXCEEDED,
           "too many requests from this client; try again in a second");
     }
-    RequestSlots.Slot slot = enter(control ? 0 : Long.MAX_VALUE);
+    RequestSlots.Slot slot = enterOrQueue(control ? 0 : Long.MAX_VALUE);
     if (slot == null) {
       throw new DatabaseException(
           SqlState.TOO_MANY_CONNECTIONS, "the server is busy; try again in a second");
@@ -121,18 +122,15 @@ final class AdmissionHandler extends HandlerWrapper {
 
   private RequestSlots.@Nullable Slot enterOrQueue(long lengthBytes) {
     try {
-      return enter(lengthBytes) instanceof RequestSlots.Slot slot
-          ? slot
-          : slots.take(QUEUE_PATIENCE);
+      RequestSlots.Slot slot = slots.tryTake();
+      if (slot == null && lengthBytes <= SHORT_BYTES) {
+        slot = slots.tryTakeReserved();
+      }
+      return slot == null ? slots.take(QUEUE_PATIENCE) : slot;
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
       return null;
     }
-  }
-
-  private RequestSlots.@Nullable Slot enter(long lengthBytes) {
-    RequestSlots.Slot slot = slots.tryTake();
-    return slot == null && lengthBytes <= SHORT_BYTES ? slots.tryTakeReserved() : slot;
   }
 
   /** The body is not read, so the connection cannot be used again. */
