@@ -313,7 +313,7 @@ public final class PlanCompiler implements PlanRunner {
           new ChangesOperator(
               changes, changes.arguments().stream().map(expressions::compile).toList());
       case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan, Map.of(), read.positions());
-      case PhysicalPlan.FileScan scan -> new FileScanOperator(scan);
+      case PhysicalPlan.FileScan scan -> new FileScanOperator(scan, List.of());
       case PhysicalPlan.ForeignScan scan ->
           new ForeignScanOperator(
               scan,
@@ -336,11 +336,7 @@ public final class PlanCompiler implements PlanRunner {
               types(function));
       case PhysicalPlan.Filter filter ->
           new FilterOperator(
-              filter.input() instanceof PhysicalPlan.SystemScan scan
-                  ? new CatalogLookups(expressions)
-                      .scan(scan, filter.condition(), read.below(filter))
-                  : input(filter, read.below(filter)),
-              expressions.compile(filter.condition()));
+              filtered(filter, read.below(filter)), expressions.compile(filter.condition()));
       case PhysicalPlan.Project project ->
           new ProjectOperator(
               input(project, read.below(project)),
@@ -485,6 +481,22 @@ public final class PlanCompiler implements PlanRunner {
     ProjectOperator narrowed = new ProjectOperator(input, evaluators, cheap);
     // A sized projection concatenates its steps, so their columns need the declared form.
     return measured(project, narrowed.sized() ? new ProjectOperator(input, declared) : narrowed);
+  }
+
+  /** The input of a filter. A scan learns from the condition what it may leave out. */
+  private Operator filtered(PhysicalPlan.Filter filter, ReadColumns read) {
+    return switch (filter.input()) {
+      case PhysicalPlan.SystemScan scan ->
+          new CatalogLookups(expressions).scan(scan, filter.condition(), read);
+      case PhysicalPlan.FileScan scan ->
+          pipelines.feeding(
+              filter,
+              measured(
+                  scan,
+                  new FileScanOperator(
+                      scan, ranges(FileRanges.of(scan, filter.condition()), expressions))));
+      default -> input(filter, read);
+    };
   }
 
   private SegmentScanOperator scan(PhysicalPlan.SegmentScan scan, PhysicalPlan counted) {

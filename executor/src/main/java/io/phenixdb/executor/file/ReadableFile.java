@@ -1,7 +1,9 @@
 package io.phenixdb.executor.file;
 
 import io.phenixdb.planner.catalog.file.FileTable;
+import io.phenixdb.storage.engine.read.ColumnRange;
 import java.time.ZoneId;
+import java.util.List;
 
 /** A file whose rows can be read, any number of times. Immutable and thread-safe. */
 public interface ReadableFile extends FileTable {
@@ -16,4 +18,13 @@ public interface ReadableFile extends FileTable {
    *     does not fit; the cursor raises it too
    */
   FileCursor read(int[] fields, ZoneId zone);
+
+  /**
+   * Reads the rows, but may leave out those that lie outside a range.
+   *
+   * @param ranges whose columns are positions among all columns
+   */
+  default FileCursor read(int[] fields, List<ColumnRange> ranges, ZoneId zone) {
+    return read(fields, zone);
+  }
 }

@@ -9,6 +9,7 @@ import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.ColumnRange;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
@@ -46,8 +47,17 @@ record PathColumns(ReadableFile files, List<Column> added) implements ReadableFi
 
   @Override
   public FileCursor read(int[] fields, ZoneId zone) {
+    return read(fields, List.of(), zone);
+  }
+
+  @Override
+  public FileCursor read(int[] fields, List<ColumnRange> ranges, ZoneId zone) {
     int stored = files.columns().size();
-    FileCursor rows = files.read(Arrays.stream(fields).filter(f -> f < stored).toArray(), zone);
+    FileCursor rows =
+        files.read(
+            Arrays.stream(fields).filter(f -> f < stored).toArray(),
+            ranges.stream().filter(range -> range.column() < stored).toList(),
+            zone);
     JavaValues values = new JavaValues(zone);
     return new FileCursor() {
       @Override

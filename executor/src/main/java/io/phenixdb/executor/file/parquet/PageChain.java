@@ -45,6 +45,12 @@ public final class PageChain {
       for (ColumnChunk column : group.columns()) {
         requireLibrary(column.metaData().codec());
         chain.check(column.metaData(), column.chunkStartOffset());
+        if (group.numRows() < 0 || group.numRows() > column.metaData().numValues()) {
+          throw damaged(
+              column.metaData(),
+              column.chunkStartOffset(),
+              "the row group claims " + group.numRows() + " rows");
+        }
       }
     }
     // An early writer for Rust left the total at zero.

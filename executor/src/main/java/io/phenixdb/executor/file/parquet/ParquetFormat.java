@@ -6,7 +6,6 @@ import dev.hardwood.schema.SchemaNode;
 import io.phenixdb.executor.file.ColumnNames;
 import io.phenixdb.executor.file.FileFormat;
 import io.phenixdb.executor.file.ReadableFile;
-import io.phenixdb.executor.file.RowTable;
 import io.phenixdb.executor.file.RowWriter;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.planner.catalog.file.FileColumn;
@@ -70,18 +69,7 @@ public final class ParquetFormat implements FileFormat {
       }
     }
     requireAll(files, names, columns, request);
-    List<FileColumn> table = List.copyOf(columns.values());
-    return new RowTable(
-        name(),
-        files,
-        table,
-        rows,
-        (file, fields, zone) ->
-            new ParquetRows(
-                files.get(file),
-                table.stream().map(column -> names.get(file).indexOf(column.name())).toList(),
-                fields,
-                zone));
+    return new ParquetTable(files, names, List.copyOf(columns.values()), rows);
   }
 
   /** A column that holds the values of the files so far and those of one more. */

@@ -3,9 +3,11 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.logical.convention.FieldTrimmer;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.logical.rel.VolatileBarrier;
+import io.phenixdb.planner.optimizer.adapter.file.FileFunction;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
@@ -13,8 +15,10 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalTableFunctionScan;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.util.mapping.Mapping;
@@ -77,6 +81,18 @@ public final class ColumnPruner extends FieldTrimmer {
     return result(
         new SegmentScan(scan.getCluster(), scan.path().withColumns(used.asList())),
         createMapping(used, scan.getRowType().getFieldCount()));
+  }
+
+  /** Puts a projection on a file, which tells its scan later which columns to read. */
+  @Override
+  public TrimResult trimFields(
+      LogicalTableFunctionScan scan, ImmutableBitSet used, Set<RelDataTypeField> extra) {
+    int width = scan.getRowType().getFieldCount();
+    boolean file =
+        scan.getCall() instanceof RexCall call && call.getOperator() instanceof FileFunction;
+    return file && !used.isEmpty() && used.cardinality() < width
+        ? result(RelOptUtil.createProject(scan, used.asList()), createMapping(used, width))
+        : super.trimFields(scan, used, extra);
   }
 
   /** Called by the superclass. The columns of the right side stay. */

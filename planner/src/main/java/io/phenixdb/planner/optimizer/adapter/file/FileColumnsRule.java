@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptRuleOperand;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;
@@ -18,7 +20,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Prunes the unused columns of a file scan.
+ * Prunes the unused columns of a file scan, also through a filter above it.
  *
  * <pre>
  * Project(c)                    Project(c)
@@ -29,11 +31,20 @@ import org.apache.calcite.util.ImmutableBitSet;
  * </pre>
  */
 public final class FileColumnsRule extends RelOptRule {
-  private final boolean counts;
+  private FileColumnsRule(Class<? extends RelNode> above, RelOptRuleOperand below, String name) {
+    super(operand(above, below), "FileColumnsRule:" + name);
+  }
 
-  private FileColumnsRule(Class<? extends RelNode> above, String name, boolean counts) {
-    super(operand(above, operand(FileRel.class, none())), name);
-    this.counts = counts;
+  private static Rewrite direct(Class<? extends RelNode> above) {
+    return new Rewrite(
+        Rule.FILE_COLUMNS,
+        new FileColumnsRule(above, operand(FileRel.class, none()), above.getSimpleName()));
+  }
+
+  private static Rewrite throughFilter(Class<? extends RelNode> above) {
+    RelOptRuleOperand below = operand(Filter.class, operand(FileRel.class, none()));
+    return new Rewrite(
+        Rule.FILE_COLUMNS, new FileColumnsRule(above, below, above.getSimpleName() + "Filter"));
   }
 
   /** The rules for a file and for what may stand above it. */
@@ -49,36 +60,43 @@ public final class FileColumnsRule extends RelOptRule {
                         row,
                         read.file(),
                         ImmutableBitSet.range(row.getFieldCount()).asList()))),
-        new Rewrite(
-            Rule.FILE_COLUMNS,
-            new FileColumnsRule(Project.class, "FileColumnsRule:Project", false)),
-        new Rewrite(
-            Rule.FILE_COLUMNS,
-            new FileColumnsRule(Aggregate.class, "FileColumnsRule:Aggregate", true)));
+        direct(Project.class),
+        throughFilter(Project.class),
+        direct(Aggregate.class),
+        throughFilter(Aggregate.class));
   }
 
   @Override
   public void onMatch(RelOptRuleCall call) {
     RelNode above = call.rel(0);
-    FileRel scan = call.rel(1);
-    ImmutableBitSet used = counts ? used((Aggregate) above) : used((Project) above);
-    if (used.cardinality() == scan.fields().size() || (counts && !used.isEmpty())) {
+    FileRel scan = call.rel(call.rels.length - 1);
+    Filter filter = call.rel(1) instanceof Filter between ? between : null;
+    ImmutableBitSet used =
+        (above instanceof Project project ? used(project) : used((Aggregate) above))
+            .union(
+                filter == null
+                    ? ImmutableBitSet.of()
+                    : RelOptUtil.InputFinder.bits(filter.getCondition()));
+    if (used.cardinality() == scan.fields().size()) {
       return;
     }
     FileRel narrow = narrow(scan, used);
-    if (counts) {
-      call.transformTo(above.copy(above.getTraitSet(), List.of(narrow)));
-      return;
-    }
-    Project project = (Project) above;
     RexShuttle moved =
         Rewrites.substituted(field -> RexInputRef.of(used.indexOf(field), narrow.getRowType()));
-    call.transformTo(
-        project.copy(
-            project.getTraitSet(),
-            narrow,
-            moved.visitList(project.getProjects()),
-            project.getRowType()));
+    RelNode input =
+        filter == null
+            ? narrow
+            : filter.copy(filter.getTraitSet(), narrow, filter.getCondition().accept(moved));
+    if (above instanceof Project project) {
+      call.transformTo(
+          project.copy(
+              project.getTraitSet(),
+              input,
+              moved.visitList(project.getProjects()),
+              project.getRowType()));
+    } else if (used((Aggregate) above).isEmpty()) {
+      call.transformTo(above.copy(above.getTraitSet(), List.of(input)));
+    }
   }
 
   private static ImmutableBitSet used(Project project) {

@@ -7,7 +7,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 
 /** The rows of a file as a table function without arguments. Immutable. */
-final class FileFunction extends TableOperator {
+public final class FileFunction extends TableOperator {
   private final FileTable file;
 
   FileFunction(FileTable file) {
