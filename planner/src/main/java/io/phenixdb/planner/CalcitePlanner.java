@@ -38,7 +38,6 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.ShownResults;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
-import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.plan.verification.Verification;
@@ -65,7 +64,6 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.RowRules;
@@ -447,10 +445,8 @@ public final class CalcitePlanner implements StatementPlanner {
     PlanningContext own = defines ? context.withoutForeignSources() : context;
     StatementScope scope = new StatementScope(own, services);
     PlannedStatement local = planIn(scope, statement, tables);
-    if (scope.inlinesVolatileReads()
-        && PlannedStatement.physicalPlan(local) instanceof PhysicalPlan plan
-        && Effects.callsRoutine(plan, FunctionDefinition::isVolatile)) {
-      // An inlined function would not see what the other one writes.
+    if (PlannedStatement.physicalPlan(local) instanceof PhysicalPlan plan
+        && scope.overlookedRoutines(plan)) {
       scope = new StatementScope(own, services);
       scope.noteAnyTableChanges();
       local = planIn(scope, statement, tables);

@@ -2,6 +2,8 @@ package io.phenixdb.planner.logical.table;
 
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -16,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class WorkingTable extends AbstractTable implements TransientTable {
   private final RelDataType rowType;
   private final @Nullable Double estimatedRows;
+  private final boolean onDemand;
 
-  private WorkingTable(RelDataType rowType, @Nullable Double estimatedRows) {
+  private WorkingTable(RelDataType rowType, @Nullable Double estimatedRows, boolean onDemand) {
+    this.onDemand = onDemand;
     this.estimatedRows = estimatedRows;
     this.rowType = rowType;
   }
@@ -25,19 +29,32 @@ public final class WorkingTable extends AbstractTable implements TransientTable 
   /** A scan of the working table with a name that is unique within its statement. */
   public static LogicalTableScan scan(
       RelOptCluster cluster, String name, List<RelDataType> types, List<String> columns) {
-    return scan(cluster, name, types, columns, null);
+    return scan(cluster, name, types, columns, null, false);
   }
 
-  /** The same with an estimate of the number of rows, if there is one. */
+  /**
+   * The same with an estimate of the number of rows, if there is one.
+   *
+   * @param onDemand whether each row is computed when it is read, and a routine can see that
+   */
   public static LogicalTableScan scan(
       RelOptCluster cluster,
       String name,
       List<RelDataType> types,
       List<String> columns,
-      @Nullable Double estimatedRows) {
+      @Nullable Double estimatedRows,
+      boolean onDemand) {
     RelDataType rowType =
         cluster.getTypeFactory().builder().addAll(Pair.zip(columns, types)).uniquify().build();
-    return Scans.of(cluster, List.of(name), new WorkingTable(rowType, estimatedRows), List.of());
+    return Scans.of(
+        cluster, List.of(name), new WorkingTable(rowType, estimatedRows, onDemand), List.of());
+  }
+
+  /** Whether an operator scans rows that are computed on demand, and so must not be read ahead. */
+  public static boolean isOnDemand(RelNode rel) {
+    return rel instanceof TableScan scan
+        && scan.getTable().unwrap(WorkingTable.class) instanceof WorkingTable table
+        && table.onDemand;
   }
 
   @Override

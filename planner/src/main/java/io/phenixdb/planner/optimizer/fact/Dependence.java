@@ -6,6 +6,7 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.rel.LateralRel;
 import io.phenixdb.planner.logical.rel.LockRows;
+import io.phenixdb.planner.logical.table.WorkingTable;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -36,9 +37,12 @@ public final class Dependence {
     return !RelOptUtil.getVariablesUsed(plan).isEmpty();
   }
 
-  /** Whether a plan or one of its subqueries has a volatile call, or locks rows. */
+  /**
+   * Whether a plan or one of its subqueries has a volatile call, or locks rows. Reading rows that
+   * are changed on demand has effects too.
+   */
   public static boolean isVolatile(RelNode plan) {
-    return Plans.has(plan, LockRows.class)
+    return Plans.any(plan, rel -> rel instanceof LockRows || WorkingTable.isOnDemand(rel))
         || NestedQueries.anyCall(plan, Dependence::isVolatileItself);
   }
 

@@ -52,7 +52,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 /**
  * Keeps subqueries inside their expressions where a join would change what is evaluated. A join
  * computes a subquery for all outer rows, and once for equal ones. That is wrong if the subquery is
- * volatile, or if it may fail and CASE or COALESCE guards it.
+ * volatile, if it may fail and CASE or COALESCE guards it, or if reading the outer rows changes a
+ * table while a trigger watches.
  *
  * <pre>
  * (SELECT ... $0.a ...)     =&gt;  PER_ROW((SELECT ... (SELECT a FROM row) ...), 'row', a)
@@ -68,7 +69,10 @@ public final class LazySubqueries extends RexShuttle {
     NONE,
     LOGIC,
     CHOICE,
-    /** The operator is above a small limit, or a sort whose order a join would lose. */
+    /**
+     * The operator is above a small limit, a sort whose order a join would lose, or rows that must
+     * not be read ahead.
+     */
     LIMIT
   }
 
@@ -104,8 +108,10 @@ public final class LazySubqueries extends RexShuttle {
                 .anyMatch(item ->
                     !RexUtil.isDeterministic(item) && RexUtil.SubQueryFinder.find(item) != null)
             && Plans.has(project.getInput(), Sort.class);
+    boolean onDemand = NestedQueries.areAt(rel) && Plans.any(rel, WorkingTable::isOnDemand);
     RelNode lazy =
-        rel.accept(new LazySubqueries(rel, parameters, sorted ? Guard.LIMIT : Guard.NONE));
+        rel.accept(
+            new LazySubqueries(rel, parameters, sorted || onDemand ? Guard.LIMIT : Guard.NONE));
     // Calcite takes a join that still declares variables for a lateral one.
     return lazy instanceof LogicalJoin join
             && !join.getVariablesSet().isEmpty()

@@ -6,6 +6,7 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.rel.LateralRel;
+import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.optimizer.adapter.pgm.PathSource;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
@@ -111,6 +112,7 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
     // A join over a lowered part is the fallback of such a join.
     if (join.getLeft() instanceof LoweredRel
         || arguments.isEmpty()
+        || Plans.any(join.getLeft(), WorkingTable::isOnDemand)
         || Dependence.readsOuterRow(join)
         || Dependence.isVolatile(join.getRight())) {
       return null;

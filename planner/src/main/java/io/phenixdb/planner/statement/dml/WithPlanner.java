@@ -133,7 +133,7 @@ final class WithPlanner {
   private SqlWithItem part(SqlWithItem item, PhysicalPlan plan, List<ResultColumn> columns) {
     String name = scope.workingTable(item);
     parts.add(new PhysicalPlan.NamedQuery(name, plan));
-    return scope.reading(item, name, columns);
+    return scope.readingPart(item, name, columns);
   }
 
   static @Nullable SqlNodeList returning(SqlNode modification) {

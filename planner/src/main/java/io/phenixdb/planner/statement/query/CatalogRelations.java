@@ -56,6 +56,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptCluster;
@@ -97,6 +98,7 @@ final class CatalogRelations implements Relations {
   private int reads;
   private int readsOfChangedTables;
   private boolean inlinesVolatileReads;
+  private boolean readsPartsAhead;
   private boolean readsLearningTable;
 
   /**
@@ -140,8 +142,18 @@ final class CatalogRelations implements Relations {
     return readsLearningTable;
   }
 
-  boolean inlinesVolatileReads() {
-    return inlinesVolatileReads && !anyTableChanges;
+  /**
+   * Tells the reader of a WITH part whether a trigger or a routine is known to see its progress.
+   */
+  boolean arePartsWatched() {
+    readsPartsAhead |= !anyTableChanges;
+    return anyTableChanges;
+  }
+
+  boolean overlookedRoutines(BooleanSupplier callsVolatile) {
+    return anyTableChanges
+        ? readsPartsAhead
+        : (readsPartsAhead || inlinesVolatileReads) && callsVolatile.getAsBoolean();
   }
 
   @Override

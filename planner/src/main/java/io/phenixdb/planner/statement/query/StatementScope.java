@@ -24,6 +24,7 @@ import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -32,6 +33,7 @@ import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -179,18 +181,33 @@ public final class StatementScope implements QueryPlanning {
    */
   public SqlWithItem reading(
       SqlWithItem item, String workingTable, List<PlannedStatement.ResultColumn> columns) {
-    return reading(item, workingTable, columns, null);
+    return reading(item, workingTable, columns, null, false);
+  }
+
+  /** The same for a part of the statement that may run while it is read. */
+  public SqlWithItem readingPart(
+      SqlWithItem item, String workingTable, List<PlannedStatement.ResultColumn> columns) {
+    return reading(item, workingTable, columns, null, true);
   }
 
   /** The query that fills a working table. */
   public record Filling(SqlNode query, double estimatedRows) {}
 
-  /** The same with the types and the estimate of the query, if that is known. */
+  /** The same with the types and the estimate of a query. */
   public SqlWithItem reading(
       SqlWithItem item,
       String workingTable,
       List<PlannedStatement.ResultColumn> columns,
-      @Nullable Filling filling) {
+      Filling filling) {
+    return reading(item, workingTable, columns, filling, false);
+  }
+
+  private SqlWithItem reading(
+      SqlWithItem item,
+      String workingTable,
+      List<PlannedStatement.ResultColumn> columns,
+      @Nullable Filling filling,
+      boolean part) {
     BoundQuery declared =
         filling == null ? null : user.describing(() -> withNames(filling.query(), this::bind));
     Double estimatedRows = filling == null ? null : filling.estimatedRows();
@@ -212,7 +229,13 @@ public final class StatementScope implements QueryPlanning {
                   .toList();
           BoundQuery shown =
               new BoundQuery(
-                  WorkingTable.scan(cluster, workingTable, types, names, estimatedRows),
+                  WorkingTable.scan(
+                      cluster,
+                      workingTable,
+                      types,
+                      names,
+                      estimatedRows,
+                      part && relations.arePartsWatched()),
                   names.stream().map(BoundQuery.Output::new).toList());
           return declared == null
               ? shown
@@ -268,10 +291,12 @@ public final class StatementScope implements QueryPlanning {
   }
 
   /**
-   * Whether it has inlined a volatile function that reads a table, as if no routine changed that.
+   * Whether the plan must be made again after {@link #noteAnyTableChanges}. An inlined function
+   * would not see what a routine writes, and a routine would see that a WITH part is read ahead.
    */
-  public boolean inlinesVolatileReads() {
-    return relations.inlinesVolatileReads();
+  public boolean overlookedRoutines(PhysicalPlan plan) {
+    return relations.overlookedRoutines(
+        () -> Effects.callsRoutine(plan, FunctionDefinition::isVolatile));
   }
 
   /** Notes that the privileges for a change were checked when it was planned. */
