@@ -502,13 +502,13 @@ final class TransactionScope {
     try {
       machine.cursors().closeUnlessHeld();
       results.beforeCommit();
-      if (!transaction.readOnly()) {
-        lastStep.accept(transaction);
-      }
-      if (taker == null) {
-        transaction.commit();
-      } else {
+      if (taker != null) {
         taker.accept(transaction);
+      } else {
+        if (!transaction.readOnly()) {
+          lastStep.accept(transaction);
+        }
+        transaction.commit();
       }
       committed = true;
       results.afterCommit();

@@ -44,6 +44,7 @@ record TwoPhaseSteps(EmbeddedSession session, StorageEngine engine, TransactionS
     if (transactions.cursors().hasNewHeld()) {
       throw refused("has created a cursor WITH HOLD");
     }
+    session.gate().leader().confirmState();
     engine
         .twoPhaseCommit()
         .prepare(transaction, name, role(), session.resources().locks().ofTransactionAlone());

@@ -60,12 +60,13 @@ final class PreparedPieces {
     this.locks = new PreparedLocks(transaction);
   }
 
-  /** The default schema, and those that get pieces; 0A000 if one is temporary. */
+  /** The default schema, and those that get pieces; 0A000 after any use of a temporary table. */
   Set<String> schemas() {
     Set<String> schemas = new TreeSet<>(Set.of(Catalog.DEFAULT_SCHEMA));
     Stream.concat(writes.tables().stream().map(TableWriteSet::tableId), locks.tableIds())
         .forEach(tableId -> schemas.add(schemaOf(tableId)));
-    if (schemas.stream().anyMatch(name -> name.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX))) {
+    if (transaction.readers().usedTemporary()
+        || schemas.stream().anyMatch(name -> name.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX))) {
       throw Preparation.refused("that has operated on temporary objects");
     }
     return schemas;

@@ -41,6 +41,7 @@ final class TransactionReaders implements RowSource {
   private @Nullable Map<Object, OwnRowFeed> feeds;
 
   private int readPosition = Transaction.LATEST;
+  private boolean usedTemporary;
 
   /** By position: the snapshots of the running statement and of those around it. */
   private @Nullable NavigableMap<Integer, CommandSnapshot> commands;
@@ -74,9 +75,7 @@ final class TransactionReaders implements RowSource {
 
   /** A reader that keeps the present read position. */
   TransactionReader atReadPosition(TableDefinition table) {
-    return command() instanceof CommandSnapshot command
-        ? new TransactionReader(transaction, table, state.table(table.id()), command)
-        : of(table);
+    return command() instanceof CommandSnapshot command ? newReader(table, command) : of(table);
   }
 
   /** The reader for a definition of a table, which sees all writes. */
@@ -87,7 +86,7 @@ final class TransactionReaders implements RowSource {
       reader = others.get(table.id());
     }
     if (reader == null || reader.table() != table) {
-      reader = new TransactionReader(transaction, table, state.table(table.id()), null);
+      reader = newReader(table, null);
       if (isFirst) {
         first = reader;
       } else {
@@ -98,6 +97,22 @@ final class TransactionReaders implements RowSource {
     return reader;
   }
 
+  private TransactionReader newReader(TableDefinition table, @Nullable CommandSnapshot command) {
+    noteUse(table);
+    return new TransactionReader(transaction, table, state.table(table.id()), command);
+  }
+
+  private void noteUse(TableDefinition table) {
+    if (table.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
+      usedTemporary = true;
+    }
+  }
+
+  /** Whether it has read a temporary table. */
+  boolean usedTemporary() {
+    return usedTemporary;
+  }
+
   /** Forgets all readers. */
   void clear() {
     first = null;
@@ -105,6 +120,7 @@ final class TransactionReaders implements RowSource {
   }
 
   @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
+    noteUse(table);
     TableStore store = readsCommitted(table.id()) ? state.table(table.id()) : null;
     return store == null || request.firstRowId() == ScanRequest.UNPROCESSED
         ? null
@@ -118,9 +134,7 @@ final class TransactionReaders implements RowSource {
   }
 
   @Nullable TableReader readElsewhere(TableDefinition table) {
-    return readsCommitted(table.id())
-        ? new TransactionReader(transaction, table, state.table(table.id()), null)
-        : null;
+    return readsCommitted(table.id()) ? newReader(table, null) : null;
   }
 
   /**
