@@ -24,6 +24,7 @@
     <module>junit</module>
     <module>s3</module>
     <module>migration</module>
+    <module>replication</module>
     <module>arrow</module>
     <module>graphql</module>
   </modules>

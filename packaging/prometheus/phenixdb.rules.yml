@@ -69,6 +69,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has left its cluster and has not come back"
           description: The server's log says why.
+      - alert: PhenixReplicationSlotLost
+        expr: phenix_replication_slots_lost > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has a replication slot whose commits are missing"
+          description: pg_replication_slots names it. Drop it, and let its client copy the tables again.
+      - alert: PhenixReplicationSlotBehind
+        expr: phenix_replication_slot_lag_seconds > 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "a replication slot of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+          description: Start its client before the retention of the change feed passes it, or drop the slot.
       - alert: PhenixVaultTokenExpires
         expr: phenix_vault_token_seconds < 60 or (phenix_vault_token_seconds < 86400 and delta(phenix_vault_token_seconds[2h]) < -7000)
         for: 1m

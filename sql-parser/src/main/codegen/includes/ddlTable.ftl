@@ -630,6 +630,8 @@ SqlNode AlterTableAction() :
         LOOKAHEAD({ namedActionAhead() })
         action = NamedAction()
     |
+        LOOKAHEAD({ wordAhead("REPLICA") }) action = ReplicaIdentityAction()
+    |
         LOOKAHEAD({ lineageActionAhead() }) action = LineageAction()
     |
         LOOKAHEAD({ (getToken(1).kind == SET || getToken(1).kind == RESET) && getToken(2).kind == LPAREN })
@@ -649,6 +651,26 @@ SqlNode AlterTableAction() :
         action = RowSecurityAction()
     )
     { return action; }
+}
+
+SqlNode ReplicaIdentityAction() :
+{
+    final Span s;
+    final String identity;
+    SqlIdentifier index = null;
+}
+{
+    SimpleIdentifier() { s = span(); } <IDENTITY>
+    (
+        <DEFAULT_> { identity = "DEFAULT"; }
+    |
+        <FULL> { identity = "FULL"; }
+    |
+        <USING> <INDEX> index = SimpleIdentifier() { identity = "INDEX"; }
+    |
+        <NOTHING> { identity = "NOTHING"; }
+    )
+    { return new SetReplicaIdentity(s.end(this), identity, index); }
 }
 
 SqlNode AddAction() :

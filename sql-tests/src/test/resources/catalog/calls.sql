@@ -244,3 +244,18 @@ SELECT count(*) FROM %s() WHERE is_holdable
 
 pg_sequence_parameters
 SELECT * FROM %s('shop.ticket'::regclass)
+
+pg_get_replica_identity_index
+SELECT name, %s(oid)::regclass::text FROM $relations WHERE name IN ('customer', 'adult')
+
+pg_get_publication_tables
+SELECT * FROM %s('absent')
+
+pg_create_logical_replication_slot
+SELECT * FROM %s('Not valid', 'pgoutput')
+
+pg_drop_replication_slot
+SELECT %s('absent')
+
+pg_replication_slot_advance
+SELECT * FROM %s('absent', '0/1')

@@ -23,6 +23,7 @@ import io.phenixdb.benchmarks.graph.reads.ReadsBenchmark;
 import io.phenixdb.benchmarks.memory.RowMemoryBenchmark;
 import io.phenixdb.benchmarks.memory.VectorMemoryBenchmark;
 import io.phenixdb.benchmarks.oltp.AutoTuneBenchmark;
+import io.phenixdb.benchmarks.oltp.FollowerCostBenchmark;
 import io.phenixdb.benchmarks.oltp.InsertValuesBenchmark;
 import io.phenixdb.benchmarks.oltp.SysbenchBenchmark;
 import io.phenixdb.benchmarks.oltp.TpccBenchmark;
@@ -146,6 +147,7 @@ public final class BenchmarkSuites {
                 new SysbenchBenchmark(),
                 new UnseenJoinBenchmark(),
                 new InsertValuesBenchmark(),
+                new FollowerCostBenchmark(),
                 new KeyRangeBenchmark(),
                 new SustainedUpdateBenchmark())),
         new BenchmarkSuite(

@@ -34,6 +34,7 @@ import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.monitor.cost.Accounting;
 import io.phenixdb.executor.monitor.cost.PowerSampler;
 import io.phenixdb.executor.monitor.metrics.EngineMeters;
+import io.phenixdb.executor.monitor.metrics.SlotMeters;
 import io.phenixdb.executor.monitor.metrics.StatementMetrics;
 import io.phenixdb.executor.monitor.tuning.Advisor;
 import io.phenixdb.executor.monitor.tuning.AutoTuner;
@@ -339,6 +340,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindMemory(meters, memory);
     EngineMeters.bindSpills(meters, temporaryFolder);
     EngineMeters.bindAccesses(meters, engine);
+    SlotMeters.bind(meters, engine, registry);
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
     EngineMeters.bindPrepared(meters, shared.databases());

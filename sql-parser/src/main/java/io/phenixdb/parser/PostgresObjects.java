@@ -2,6 +2,7 @@ package io.phenixdb.parser;
 
 import io.phenixdb.parser.access.OwnerParser;
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.replication.PublicationParser;
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.ExtensionStatement;
 import io.phenixdb.parser.statement.NoEffect;
@@ -180,6 +181,9 @@ final class PostgresObjects {
         || (kind.equals("OPERATOR CLASS") && !comment && !verb.equals("ALTER"))
         || (kind.equals("TRIGGER") && !comment)) {
       return RoutineParser.parse(sql);
+    }
+    if (kind.equals("PUBLICATION") && !comment) {
+      return PublicationParser.parse(sql);
     }
     String title = verb + " " + kind;
     if (kind.equals("EXTENSION")

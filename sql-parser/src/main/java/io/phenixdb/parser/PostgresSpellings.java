@@ -52,7 +52,7 @@ final class PostgresSpellings {
   private static final Set<String> LOOKED_UP_TYPES =
       Set.of(
           """
-          bpchar name oid tid xid int2vector oidvector refcursor regclass regnamespace regproc \
+          bpchar name oid tid xid xid8 int2vector oidvector refcursor regclass regnamespace regproc \
           regprocedure regrole regtype cidr inet macaddr money xml point line lseg box path polygon \
           circle int4range int8range numrange daterange tsrange tstzrange int4multirange \
           int8multirange nummultirange datemultirange tsmultirange tstzmultirange\

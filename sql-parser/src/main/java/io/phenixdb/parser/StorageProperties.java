@@ -10,7 +10,6 @@ import java.util.List;
 final class StorageProperties {
   /** Actions of ALTER TABLE on properties that nothing here depends on. */
   private static final String[] TABLE_PROPERTIES = {
-    "REPLICA IDENTITY",
     "CLUSTER ON",
     "SET WITHOUT OIDS",
     "SET WITHOUT CLUSTER",

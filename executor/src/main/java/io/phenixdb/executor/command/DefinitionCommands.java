@@ -12,8 +12,10 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
@@ -278,6 +280,13 @@ final class DefinitionCommands {
   private void empty(Command.Truncate truncate, CommandContext context) {
     Transaction transaction = context.transaction();
     truncate.tables().forEach(transaction::truncate);
+    for (TableDefinition table : truncate.tables()) {
+      Catalog catalog = transaction.catalog();
+      if (!catalog.sharding().hasShards()
+          && !catalog.replication().publicationsOf(table).isEmpty()) {
+        transaction.change(new ReplicationChange.Truncated(table.id()).change());
+      }
+    }
     int position = transaction.position();
     for (Command.SomeRows partition : truncate.partitions()) {
       TableDefinition table =

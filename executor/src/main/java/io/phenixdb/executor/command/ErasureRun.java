@@ -60,6 +60,7 @@ final class ErasureRun {
     if (catalog.tiers().stream().anyMatch(tier -> tier.mirror() != null)) {
       places.add("Parquet mirrors, until they drop their replaced files");
     }
+    context.slots().storePositions();
     places.addAll(
         context.engine().erase(tables, consumed(), context.activity().cancellation()::check));
     return List.copyOf(places);

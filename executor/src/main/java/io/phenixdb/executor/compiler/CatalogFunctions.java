@@ -10,6 +10,7 @@ import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -49,6 +50,9 @@ final class CatalogFunctions {
       return Arrays.asList(
           (Object[])
               requireNonNull(BoxedValues.get(args.column(argument), args.position(argument, row))));
+    }
+    if (args.type(argument).is(ExtendedKind.PG_LSN)) {
+      return BoxedValues.get(args.column(argument), args.position(argument, row));
     }
     TypeKind kind = args.type(argument).kind();
     return switch (kind) {

@@ -25,6 +25,7 @@ record ServerFacts(SessionServices services, @Nullable ClientSocket socket, bool
       case LISTEN_ADDRESSES ->
           services.systemSetting("host") instanceof SystemSetting host ? host.current().get() : "";
       case SSL -> onOff(socket != null && socket.offersTls());
+      case WAL_LEVEL -> engine.journal().feeding() ? "logical" : "replica";
     };
   }
 

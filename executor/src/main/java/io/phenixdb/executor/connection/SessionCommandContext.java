@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.session.ReplicationSlots;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSettings;
@@ -253,5 +254,10 @@ record SessionCommandContext(
                 wait,
                 transactions.kept()::onRelease),
             changes);
+  }
+
+  @Override
+  public ReplicationSlots slots() {
+    return services.registry().slots(services.engine());
   }
 }

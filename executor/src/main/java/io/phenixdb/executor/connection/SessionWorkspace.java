@@ -4,6 +4,7 @@ import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.StatementProgress;
 import io.phenixdb.executor.operator.StatementResources;
+import io.phenixdb.executor.session.ReplicationSlots;
 import io.phenixdb.executor.session.Workspace;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.function.Consumer;
@@ -24,6 +25,11 @@ record SessionWorkspace(
         StatementResources resources = limits.newResources(cancellation)) {
       work.accept(context(transaction, resources, cancellation));
     }
+  }
+
+  @Override
+  public ReplicationSlots slots() {
+    return services.registry().slots(services.engine());
   }
 
   /** A context without a statement. */

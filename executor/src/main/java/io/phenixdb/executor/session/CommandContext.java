@@ -165,4 +165,7 @@ public interface CommandContext {
 
   /** Ends the transaction, which has some modes, and returns those of the chained one. */
   Command.Begin endAndChain(Command.Begin modes, Runnable end);
+
+  /** The replication slots of the database. */
+  ReplicationSlots slots();
 }

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.ClientSocket;
 import io.phenixdb.executor.expression.lock.LockMonitor;
 import io.phenixdb.executor.expression.notification.Channels;
 import io.phenixdb.executor.session.token.TokenSessions;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.util.Collection;
@@ -35,6 +36,9 @@ public final class SessionRegistry {
 
   private final TransactionTimeouts timeouts;
   private final TokenSessions tokens;
+
+  /** Null until it is first needed. */
+  private volatile @Nullable ReplicationSlots slots;
 
   /**
    * A registry whose sessions are numbered from 1.
@@ -121,6 +125,16 @@ public final class SessionRegistry {
     return snapshots;
   }
 
+  /** The replication slots of the database, whose engine is given. */
+  public synchronized ReplicationSlots slots(StorageEngine engine) {
+    ReplicationSlots known = slots;
+    if (known == null) {
+      known = new ReplicationSlots(engine, snapshots);
+      slots = known;
+    }
+    return known;
+  }
+
   /** What the sessions with tokens share. */
   public TokenSessions tokens() {
     return tokens;
@@ -145,6 +159,10 @@ public final class SessionRegistry {
   /** A session has ended. */
   public void remove(SessionInfo session) {
     sessions.remove(session.id());
+    ReplicationSlots known = slots;
+    if (known != null) {
+      known.endSession(session.id());
+    }
   }
 
   /** Number of sessions since the database was opened. */

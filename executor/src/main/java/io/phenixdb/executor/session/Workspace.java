@@ -14,4 +14,7 @@ public interface Workspace {
 
   /** Runs work that reads no table. Cancelling the session's request stops it. */
   void run(Consumer<ExecutionContext> work);
+
+  /** The replication slots of the database on this node. */
+  ReplicationSlots slots();
 }

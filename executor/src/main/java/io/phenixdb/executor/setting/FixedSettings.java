@@ -10,10 +10,10 @@ final class FixedSettings {
       archive_mode=off array_nulls=on autovacuum=off backslash_quote=safe_encoding block_size=8192
       cluster_name= data_checksums=on timezone_abbreviations=Default
       default_transaction_deferrable=off lo_compat_privileges=off max_function_args=100
-      max_prepared_transactions=10000 max_replication_slots=0 max_wal_senders=0
+      max_prepared_transactions=10000 max_replication_slots=100 max_wal_senders=100
       quote_all_identifiers=off shared_preload_libraries=pg_stat_statements track_activities=on
       track_commit_timestamp=off track_counts=on track_functions=none track_io_timing=off
-      transform_null_equals=off wal_level=replica xmlbinary=base64
+      transform_null_equals=off xmlbinary=base64
       """;
 
   private FixedSettings() {}

@@ -14,7 +14,8 @@ public enum ReportedSetting {
   FSYNC("Whether files are synced; off for a database in memory."),
   IN_HOT_STANDBY("Whether another node leads the cluster."),
   LISTEN_ADDRESSES("The address that the server listens on."),
-  SSL("Whether the session's PostgreSQL port accepts TLS.");
+  SSL("Whether the session's PostgreSQL port accepts TLS."),
+  WAL_LEVEL("logical if the change feed is on, otherwise replica.");
 
   private static final Map<String, ReportedSetting> BY_NAME =
       Stream.of(values())

@@ -96,6 +96,7 @@ final class ClientConnection implements Runnable {
         server
             .authentication()
             .require(link, user, opening.parameters().getOrDefault("database", user));
+    boolean replicates = StartUp.wantsReplication(opening);
     Database database = StartUp.database(server.database(), opening);
     server.requirePlace();
     Session engine = database.connect(identity);
@@ -112,6 +113,9 @@ final class ClientConnection implements Runnable {
                 server.answered()))) {
       engine.setClient(link.describe(server.greeting().offersTls()), served::namedStatements);
       StartUp.configure(engine, served, opening);
+      if (replicates) {
+        served.enterReplicationMode();
+      }
       session = served;
       engine.onEnd(reason -> {
         stopReason = "terminating connection: " + reason;
@@ -206,7 +210,7 @@ final class ClientConnection implements Runnable {
   void stop() {
     stopping = true;
     ClientSession served = session;
-    if (served == null || !served.isBusy()) {
+    if (served == null || !served.isBusy() || served.isStreaming()) {
       link.endInput();
     }
   }

@@ -26,17 +26,11 @@ final class StartUp {
   /**
    * The database that the client wants.
    *
-   * @throws DatabaseException 3D000 for one that does not exist, 0A000 for a stream of replication
+   * @throws DatabaseException 3D000 for one that does not exist
    */
   static Database database(Database main, Opening.Session opening) {
     Map<String, String> parameters = opening.parameters();
     String wanted = parameters.getOrDefault("database", parameters.getOrDefault("user", ""));
-    if (!Set.of("", "false", "off", "no", "0")
-        .contains(parameters.getOrDefault("replication", ""))) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "there is no replication by this protocol; CHANGES('table') tells what has changed");
-    }
     return main.sibling(wanted);
   }
 
@@ -58,6 +52,17 @@ final class StartUp {
     for (List<String> option : options(opening.parameters().getOrDefault("options", ""))) {
       served.configure(option.getFirst().replace('-', '_'), option.getLast());
     }
+  }
+
+  /** Whether the client wants logical replication; 0A000 if it wants physical replication. */
+  static boolean wantsReplication(Opening.Session opening) {
+    String mode = opening.parameters().getOrDefault("replication", "");
+    if (!Set.of("database", "", "false", "off", "no", "0").contains(mode)) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "physical replication is not supported; connect with replication=database");
+    }
+    return mode.equals("database");
   }
 
   private static List<List<String>> options(String text) {

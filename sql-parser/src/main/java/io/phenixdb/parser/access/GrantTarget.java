@@ -29,7 +29,9 @@ public enum GrantTarget {
   /** Databases. */
   DATABASE,
   /** Collations, which have an owner but no privileges. */
-  COLLATION;
+  COLLATION,
+  /** Publications, which have an owner but no privileges. */
+  PUBLICATION;
 
   /** The word for it in ALTER DEFAULT PRIVILEGES. */
   String plural() {
@@ -47,7 +49,7 @@ public enum GrantTarget {
           name().replace('_', ' ') + " IN SCHEMA";
       case FUNCTION -> "FUNCTION";
       case SERVER -> "FOREIGN SERVER";
-      case TYPE, DATABASE, COLLATION -> name();
+      case TYPE, DATABASE, COLLATION, PUBLICATION -> name();
     };
   }
 }

@@ -7,7 +7,10 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** Parses REASSIGN OWNED, DROP OWNED, and OWNER TO for types, collations and servers. Stateless. */
+/**
+ * Parses REASSIGN OWNED, DROP OWNED, and OWNER TO for types, collations, servers and publications.
+ * Stateless.
+ */
 public final class OwnerParser {
   private OwnerParser() {}
 
@@ -26,7 +29,7 @@ public final class OwnerParser {
   private static @Nullable Statement alter(TokenCursor cursor) {
     SqlParserPos start = cursor.place();
     cursor.expect("ALTER");
-    String kind = cursor.takeAny("TYPE", "DOMAIN", "COLLATION", "SERVER");
+    String kind = cursor.takeAny("TYPE", "DOMAIN", "COLLATION", "SERVER", "PUBLICATION");
     if (kind == null || !cursor.seesAnyName()) {
       return null;
     }

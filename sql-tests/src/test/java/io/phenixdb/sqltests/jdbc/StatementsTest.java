@@ -172,7 +172,7 @@ class StatementsTest extends BothUrls {
               SQLIntegrityConstraintViolationException.class,
               "INSERT INTO item (name, qty) VALUES ('x', -1)"
             },
-            {"0A000", SQLFeatureNotSupportedException.class, "CREATE PUBLICATION f"},
+            {"0A000", SQLFeatureNotSupportedException.class, "CREATE SUBSCRIPTION f"},
           }) {
         SQLException e =
             assertThrows(SQLException.class, () -> run(connection, (String) expected[2]));

@@ -202,6 +202,9 @@ public interface Catalog {
     return servers().stream().filter(server -> server.id() == id).findAny().orElseThrow();
   }
 
+  /** The publications, replica identities and replication slots. */
+  Replication replication();
+
   /** The collations that users have defined. */
   SortedMap<QualifiedName, Collation> collations();
 

@@ -206,6 +206,10 @@ public sealed interface CatalogChange {
   @WireName("DropExtension")
   record DropExtension(String name) implements CatalogChange {}
 
+  /** Changes a publication, a replica identity or a replication slot. */
+  @WireName("Replicate")
+  record Replicate(ReplicationChange change) implements CatalogChange {}
+
   /** Records that the migrations up to a number are applied. */
   @WireName("SetMigration")
   record SetMigration(int number) implements CatalogChange {}

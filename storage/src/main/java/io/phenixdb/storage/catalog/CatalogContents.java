@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param allOwners whether migration 1 is applied, as manifests before version 19 say it
  * @param migration the number of the last migration that was applied
  * @param preparedTables the {@link PreparedTable}s of the schemas that have one
+ * @param replication null if logical replication was never used
  */
 public record CatalogContents(
     long version,
@@ -53,7 +54,8 @@ public record CatalogContents(
     List<DefaultPrivileges> defaultPrivileges,
     List<InstalledExtension> extensions,
     int migration,
-    List<TableDefinition> preparedTables) {
+    List<TableDefinition> preparedTables,
+    @Nullable Replication replication) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);

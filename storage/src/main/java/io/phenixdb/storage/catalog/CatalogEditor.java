@@ -17,33 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatalogEditor {
   PersistentMap<String, String> schemas = PersistentMap.empty();
-  ObjectIndex<QualifiedName, TableDefinition> tables =
-      new ObjectIndex<>(TableDefinition::id, TableDefinition::name, Link::of);
-  ObjectIndex<QualifiedName, ViewDefinition> views =
-      new ObjectIndex<>(ViewDefinition::id, ViewDefinition::name, _ -> Set.of());
-  ObjectIndex<QualifiedName, SequenceDefinition> sequences =
-      new ObjectIndex<>(
-          SequenceDefinition::id,
-          SequenceDefinition::name,
-          each -> Link.toTable(each.ownerTableId()));
-  ObjectIndex<QualifiedName, TypeDefinition> types =
-      new ObjectIndex<>(TypeDefinition::id, TypeDefinition::name, Link::of);
-  ObjectIndex<QualifiedName, PropertyGraphDefinition> graphs =
-      new ObjectIndex<>(PropertyGraphDefinition::id, PropertyGraphDefinition::name, Link::of);
-  ObjectIndex<QualifiedName, IndexDefinition> indexes =
-      new ObjectIndex<>(IndexDefinition::id, IndexDefinition::name, Link::of);
-  ObjectIndex<QualifiedName, VectorIndexDefinition> vectorIndexes =
-      new ObjectIndex<>(
-          VectorIndexDefinition::id,
-          VectorIndexDefinition::name,
-          each -> Link.toTable(each.tableId()));
-  ObjectIndex<QualifiedName, TextIndexDefinition> textIndexes =
-      new ObjectIndex<>(
-          TextIndexDefinition::id, TextIndexDefinition::name, each -> Link.toTable(each.tableId()));
-  ObjectIndex<Overload, FunctionDefinition> functions =
-      new ObjectIndex<>(FunctionDefinition::id, Overload::of, Link::of);
-  ObjectIndex<Long, TriggerDefinition> triggers =
-      new ObjectIndex<>(TriggerDefinition::id, TriggerDefinition::id, Link::of);
+  ObjectIndex<QualifiedName, TableDefinition> tables;
+  ObjectIndex<QualifiedName, ViewDefinition> views;
+  ObjectIndex<QualifiedName, SequenceDefinition> sequences;
+  ObjectIndex<QualifiedName, TypeDefinition> types;
+  ObjectIndex<QualifiedName, PropertyGraphDefinition> graphs;
+  ObjectIndex<QualifiedName, IndexDefinition> indexes;
+  ObjectIndex<QualifiedName, VectorIndexDefinition> vectorIndexes;
+  ObjectIndex<QualifiedName, TextIndexDefinition> textIndexes;
+  ObjectIndex<Overload, FunctionDefinition> functions;
+  ObjectIndex<Long, TriggerDefinition> triggers;
   StoredTables stored = StoredTables.NONE;
   PersistentMap<String, TableDefinition> preparedTables = PersistentMap.empty();
 
@@ -57,6 +40,7 @@ final class CatalogEditor {
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
   Sharding sharding = Sharding.NONE;
+  @Nullable Replication replication;
   int migration = Catalog.LAST_MIGRATION;
   boolean changesRoles;
 
@@ -69,7 +53,31 @@ final class CatalogEditor {
   final List<CatalogChange> applied = new ArrayList<>();
   private @Nullable CatalogVersion base;
 
-  CatalogEditor() {}
+  CatalogEditor() {
+    tables = new ObjectIndex<>(TableDefinition::id, TableDefinition::name, Link::of);
+    views = new ObjectIndex<>(ViewDefinition::id, ViewDefinition::name, _ -> Set.of());
+    sequences =
+        new ObjectIndex<>(
+            SequenceDefinition::id,
+            SequenceDefinition::name,
+            each -> Link.toTable(each.ownerTableId()));
+    types = new ObjectIndex<>(TypeDefinition::id, TypeDefinition::name, Link::of);
+    graphs =
+        new ObjectIndex<>(PropertyGraphDefinition::id, PropertyGraphDefinition::name, Link::of);
+    indexes = new ObjectIndex<>(IndexDefinition::id, IndexDefinition::name, Link::of);
+    vectorIndexes =
+        new ObjectIndex<>(
+            VectorIndexDefinition::id,
+            VectorIndexDefinition::name,
+            each -> Link.toTable(each.tableId()));
+    textIndexes =
+        new ObjectIndex<>(
+            TextIndexDefinition::id,
+            TextIndexDefinition::name,
+            each -> Link.toTable(each.tableId()));
+    functions = new ObjectIndex<>(FunctionDefinition::id, Overload::of, Link::of);
+    triggers = new ObjectIndex<>(TriggerDefinition::id, TriggerDefinition::id, Link::of);
+  }
 
   CatalogEditor(CatalogVersion base) {
     this.base = base;
@@ -95,6 +103,7 @@ final class CatalogEditor {
     access = base.access;
     rowPolicies = base.rowPolicies;
     sharding = base.sharding;
+    replication = base.replication;
     migration = base.migration();
     changesRoles = base.changesRoles();
   }
@@ -125,6 +134,9 @@ final class CatalogEditor {
     // A manifest lists its tables in any order.
     TableDefinition table =
         TypeUses.current(written, types.byId(), id -> base == null || tables.get(id) != null);
+    if (replication != null && tables.get(table.id()) instanceof TableDefinition old) {
+      replication = replication.afterAltering(old, table);
+    }
     stored = stored.withTable(table.id(), tables.get(table.id()), table);
     tables = tables.with(table);
     touched.add(table.id());
@@ -350,6 +362,10 @@ final class CatalogEditor {
       case CatalogChange.PutExtension(var extension) ->
           extensions = extensions.with(extension.name(), extension);
       case CatalogChange.DropExtension drop -> extensions = extensions.without(drop.name());
+      case CatalogChange.Replicate replicate ->
+          replication =
+              (replication == null ? Replication.NONE : replication)
+                  .after(replicate.change(), this);
       case CatalogChange.PutServer put -> ForeignObjects.put(this, put.server());
       case CatalogChange.DropServer drop -> ForeignObjects.drop(this, drop.serverId());
       case CatalogChange.SetShardSetting set ->
@@ -533,6 +549,7 @@ final class CatalogEditor {
     forget(SecuredObject.Kind.TABLE, id);
     rowPolicies = rowPolicies.without(id);
     sharding = sharding.without(id);
+    replication = replication == null ? null : replication.without(id);
   }
 
   private void dropSchema(String name) {

@@ -45,6 +45,7 @@ final class CatalogLoader {
         .forEach(each -> editor.extensions = editor.extensions.with(each.name(), each));
     editor.rowPolicies = RowPolicies.of(contents.rowSecurity(), contents.policies());
     editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
+    editor.replication = contents.replication();
     editor.migration = Math.max(contents.migration(), contents.allOwners() ? 1 : 0);
     return new CatalogVersion(contents.version(), editor);
   }

@@ -46,6 +46,10 @@ public final class CatalogVersion implements Catalog {
   final AccessControl access;
   final RowPolicies rowPolicies;
   final Sharding sharding;
+
+  /** Null until logical replication is used. */
+  final @Nullable Replication replication;
+
   private final DependencyGraph dependencies;
 
   /** A direct-mapped cache of {@link #stored}. Races are harmless: tables are immutable. */
@@ -106,6 +110,7 @@ public final class CatalogVersion implements Catalog {
     this.access = from.access;
     this.rowPolicies = from.rowPolicies;
     this.sharding = from.sharding;
+    this.replication = from.replication;
     this.tierPolicies = List.copyOf(from.tierPolicies);
     this.tiers = List.copyOf(from.tiers);
     this.servers = List.copyOf(from.servers);
@@ -171,7 +176,8 @@ public final class CatalogVersion implements Catalog {
         access.defaults(),
         extensions.valueList(),
         migration,
-        preparedTables.valueList());
+        preparedTables.valueList(),
+        replication);
   }
 
   /**
@@ -548,6 +554,16 @@ public final class CatalogVersion implements Catalog {
   @Override
   public List<ForeignServer> servers() {
     return servers;
+  }
+
+  @Override
+  public Replication replication() {
+    return replication == null ? Replication.NONE : replication;
+  }
+
+  /** Whether there is a publication. */
+  public boolean publishes() {
+    return replication != null && !replication.publications().isEmpty();
   }
 
   @Override

@@ -20,6 +20,7 @@ public record SecuredObjects(Catalog catalog) {
       }
       catalog.schemas().forEach(schema -> in(schema, kind).forEach(all::add));
     }
+    catalog.replication().publications().forEach(each -> all.add(each.secured()));
     return all;
   }
 
@@ -27,7 +28,7 @@ public record SecuredObjects(Catalog catalog) {
   public Stream<SecuredObject> in(String schema, Kind kind) {
     return switch (kind) {
       case SCHEMA -> Stream.of(SecuredObject.schema(schema));
-      case SERVER, DATABASE -> Stream.empty();
+      case SERVER, DATABASE, PUBLICATION -> Stream.empty();
       case COLLATION -> in(schema, catalog.collations()).map(Collation::secured);
       case FUNCTION ->
           catalog.functionsIn(schema).stream().map(each -> SecuredObject.of(kind, each.id()));
@@ -45,8 +46,8 @@ public record SecuredObjects(Catalog catalog) {
   }
 
   /**
-   * The name of an object that exists. A schema has an empty second part, and a server an empty
-   * first one.
+   * The name of an object that exists. A schema has an empty second part, and a server or a
+   * publication an empty first one.
    */
   public QualifiedName name(SecuredObject object) {
     return Objects.requireNonNull(find(object));
@@ -65,6 +66,10 @@ public record SecuredObjects(Catalog catalog) {
               .map(server -> new QualifiedName("", server.name()))
               .findAny()
               .orElse(null);
+      case PUBLICATION ->
+          catalog.replication().publication(id) instanceof Publication found
+              ? new QualifiedName("", found.name())
+              : null;
       case COLLATION ->
           catalog.collations().values().stream()
               .filter(each -> each.secured().equals(object))
@@ -87,7 +92,7 @@ public record SecuredObjects(Catalog catalog) {
   public String label(SecuredObject object) {
     return switch (object.kind()) {
       case SCHEMA -> object.schema();
-      case SERVER -> name(object).name();
+      case SERVER, PUBLICATION -> name(object).name();
       default -> name(object).toString();
     };
   }

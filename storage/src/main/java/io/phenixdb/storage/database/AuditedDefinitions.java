@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import java.util.LinkedHashMap;
@@ -17,8 +18,19 @@ final class AuditedDefinitions {
         .filter(each -> !(each instanceof CatalogChange.SetRoles))
         .filter(each -> !(each instanceof CatalogChange.AddMissingRoles))
         .filter(each -> !(each instanceof CatalogChange.CreatePreparedTable))
+        .filter(AuditedDefinitions::isDefinition)
         .map(AuditedDefinitions::text)
         .toList();
+  }
+
+  /** The progress of a replication slot is no definition, and neither is a truncation. */
+  private static boolean isDefinition(CatalogChange change) {
+    return switch (change) {
+      case CatalogChange.Replicate(ReplicationChange.PutSlot(var slot)) ->
+          slot.position() == slot.start();
+      case CatalogChange.Replicate(ReplicationChange.Truncated _) -> false;
+      default -> true;
+    };
   }
 
   private static String text(CatalogChange change) {

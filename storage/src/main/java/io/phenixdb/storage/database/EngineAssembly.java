@@ -219,7 +219,11 @@ final class EngineAssembly {
             home == null
                 ? ServerAudit.Source.OWN
                 : new ServerAudit.Source(
-                    home.database(), Objects.requireNonNull(opened.manifest().databaseId()))),
+                    home.database(), Objects.requireNonNull(opened.manifest().databaseId())),
+            () ->
+                options.shared() instanceof SharedLog shared
+                    ? Long.toHexString(shared.id())
+                    : Objects.requireNonNull(opened.manifest().databaseId())),
         new JournalFeeder.Start(
             opened.manifest().applied(), opened.manifest().timestamp(), opened.catalog()));
   }

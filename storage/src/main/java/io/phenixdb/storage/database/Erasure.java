@@ -3,8 +3,10 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.ReplicationSlot;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.PublicationFeed;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -116,7 +119,9 @@ final class Erasure {
     storeRemotely.run();
     if (parts.journal() instanceof JournalFeeder journal && journal.feeding()) {
       eraseChanges(
-          journal, new FeedErasure.Scope(ids, catalog, start, consumers(consumed, journal)));
+          journal,
+          new FeedErasure.Scope(
+              ids, catalog, start, consumers(consumed, journal), slotPosition(journal)));
     }
     addOtherCopies();
     return List.copyOf(places);
@@ -142,9 +147,24 @@ final class Erasure {
                 : journal.shard() == 0 && logIndex <= position);
   }
 
+  /** The least position of the replication slots that can still be read. */
+  private long slotPosition(JournalFeeder journal) {
+    CatalogVersion catalog = state.published().catalog();
+    PublicationFeed feed = Objects.requireNonNull(journal.publications());
+    return catalog.replication().slots().stream()
+        .filter(slot -> !catalog.sharding().hasShards() && feed.serves(slot))
+        .mapToLong(ReplicationSlot::position)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
   private void eraseChanges(JournalFeeder journal, FeedErasure.Scope scope) {
     FeedErasure erasure = new FeedErasure(scope, check);
     journal.erase(erasure, check);
+    if (erasure.isHeldBySlot()) {
+      places.add(
+          "the change feed; run it again when all replication slots have passed the deletions");
+    }
     for (long id : erasure.unreadTables()) {
       if (scope.catalog().table(id) instanceof TableDefinition table) {
         places.add(

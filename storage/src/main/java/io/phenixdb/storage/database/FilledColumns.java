@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -39,7 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 record FilledColumns(
     TableStore store, TableDefinition table, List<Integer> ordinals, long timestamp) {
-  /** The effects of a commit on rows, and empty ones for the other tables that it alters. */
+  /**
+   * The effects of a commit on rows, and empty ones for the other tables that it alters or
+   * truncates.
+   */
   static Collection<TableEffects> tablesOf(CommitEffects effects) {
     if (effects.catalogChanges().isEmpty()) {
       return effects.tables();
@@ -47,9 +51,12 @@ record FilledColumns(
     Map<Long, TableEffects> tables = new LinkedHashMap<>();
     effects.tables().forEach(table -> tables.put(table.tableId(), table));
     for (CatalogChange change : effects.catalogChanges()) {
-      if (change instanceof CatalogChange.AlterTable alter) {
-        tables.computeIfAbsent(
-            alter.table().id(), id -> new TableEffects(id, EndedRows.NONE, List.of()));
+      Long tableId =
+          change instanceof CatalogChange.AlterTable alter
+              ? Long.valueOf(alter.table().id())
+              : ReplicationChange.truncatedTable(change);
+      if (tableId != null) {
+        tables.computeIfAbsent(tableId, id -> new TableEffects(id, EndedRows.NONE, List.of()));
       }
     }
     return tables.values();

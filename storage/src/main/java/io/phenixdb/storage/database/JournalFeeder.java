@@ -7,6 +7,7 @@ import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.PublicationFeed;
 import io.phenixdb.storage.engine.ServerAudit;
 import io.phenixdb.storage.engine.ServerAudit.Source;
 import io.phenixdb.storage.error.DatabaseException;
@@ -83,6 +84,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private final CommitParts parts;
   private final EarlyRows early;
   private final SharedAudit shared;
+  private final CommitRows rows;
+  private final PublicationFeed publications;
   private final Runnable feedCommitted = this::feedCommitted;
 
   /** Commits up to here may predate this feed, so that no pin has kept their removed rows. */
@@ -135,6 +138,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.clock = clock;
     this.place = place;
     this.shared = new SharedAudit(this, clock);
+    this.rows = new CommitRows(state);
+    this.publications = new FedPublications(this, state, place.origin(), retention);
     this.checkpoint = start.applied();
     this.checkpointTimestamp = start.timestamp();
     this.recorder = options.accesses() ? new AccessRecorder(clock) : null;
@@ -157,6 +162,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
    *
    * @param server the audit trail of its server, if another database keeps one
    * @param source what that trail calls the database
+   * @param origin as {@link PublicationFeed#origin}
    */
   record Place(
       Encryption encryption,
@@ -164,7 +170,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       List<Path> log,
       int shard,
       @Nullable ServerAudit server,
-      Source source) {}
+      Source source,
+      Supplier<String> origin) {}
 
   /**
    * Opens the queues and notes where they stand; on a full disk they are opened later. The caller
@@ -366,7 +373,12 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     return readFeed(this::completeAfter);
   }
 
-  private synchronized long completeAfter(ChangeFeed feed) {
+  /** The timestamp up to which the change feed has been given all commits. */
+  synchronized long fedTimestamp() {
+    return fedTimestamp;
+  }
+
+  synchronized long completeAfter(ChangeFeed feed) {
     return Objects.requireNonNullElse(feed.completeAfter(), fedTimestamp);
   }
 
@@ -453,18 +465,10 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
         changes.appendGap(index, effects.commitTimestamp());
         return;
       }
-      FedTable changed = RemovedRows.changes(state, definition, table);
-      TableDefinition before = catalog.table(table.tableId());
-      if (definition.equals(before)) {
-        tables.add(changed);
-      } else if (FilledColumns.find(state, before, definition, effects.commitTimestamp())
-          instanceof FilledColumns filled) {
-        tables.add(filled.asUpdates(changed));
-      } else if (!RemovedRows.areWrittenAgain(changed, definition)) {
+      if (rows.of(table, effects, catalog, after) instanceof FedTable changed) {
         tables.add(changed);
       }
     }
-    tables.removeIf(table -> table.removed().count() + table.added().count() == 0);
     changes.append(index, effects.commitTimestamp(), tables, fedTimestamp);
   }
 
@@ -534,6 +538,11 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   @Override
   public boolean feeding() {
     return options.changes();
+  }
+
+  @Override
+  public @Nullable PublicationFeed publications() {
+    return options.changes() ? publications : null;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.engine.PublicationFeed;
 import io.phenixdb.storage.engine.ServerAudit;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -56,5 +57,10 @@ record NoJournal(String reason) implements EventJournal {
   public void changes(FeedRequest request, ChangeConsumer consumer) {
     throw new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the database keeps no change feed; " + reason);
+  }
+
+  @Override
+  public @Nullable PublicationFeed publications() {
+    return null;
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.engine.PublicationFeed;
 import io.phenixdb.storage.engine.ServerAudit;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -33,6 +34,11 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, ShardFeeds 
           SqlState.SERIALIZATION_FAILURE,
           "the table was distributed while its changes were read; run the transaction again");
     }
+  }
+
+  @Override
+  public @Nullable PublicationFeed publications() {
+    return first.publications();
   }
 
   @Override

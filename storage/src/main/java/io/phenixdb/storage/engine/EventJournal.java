@@ -47,6 +47,9 @@ public interface EventJournal {
    */
   void changes(FeedRequest request, ChangeConsumer consumer);
 
+  /** The part of the change feed that logical replication reads; null if there is no feed. */
+  @Nullable PublicationFeed publications();
+
   /** A number that is another one once a commit has changed a table. */
   long lastChange(long tableId);
 

@@ -13,6 +13,7 @@ import java.util.Objects;
 /** Validates the keys and indexes of a catalog change before the change is logged. */
 record CatalogChecks(TransactionSystem system) {
   private static final int DATABASE_PRIVILEGES_REVISION = 6;
+  private static final int REPLICATION_REVISION = 6;
 
   void check(CatalogChange change, CatalogVersion after) {
     switch (change) {
@@ -72,6 +73,13 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.CreateCollation ignored -> {}
       case CatalogChange.DropCollation ignored -> {}
       case CatalogChange.PutExtension _, CatalogChange.DropExtension _ -> {}
+      case CatalogChange.Replicate _ -> {
+        if (!system.sequencer().log().isReadWith(REPLICATION_REVISION)) {
+          throw new DatabaseException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "logical replication cannot be set up until all nodes are known to be upgraded");
+        }
+      }
       case CatalogChange.PutServer ignored -> {}
       case CatalogChange.DropServer ignored -> {}
       case CatalogChange.SetShardMap _,

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -150,6 +151,7 @@ final class ChangeFootprint {
       case CatalogChange.DropCollation drop -> writeName("collation", drop.name());
       // Nothing depends on these records, so the last commit wins.
       case CatalogChange.PutExtension _, CatalogChange.DropExtension _ -> {}
+      case CatalogChange.Replicate replicate -> add(replicate.change());
       case CatalogChange.CreateTier create -> writeName("tier", create.tier().name());
       case CatalogChange.AlterTier alter -> writeName("tier", alter.tier().name());
       case CatalogChange.DropTier drop -> writeName("tier", drop.name());
@@ -162,6 +164,21 @@ final class ChangeFootprint {
       case CatalogChange.SetShardMap _,
           CatalogChange.SetDistribution _,
           CatalogChange.SetShardSetting _ -> {}
+    }
+  }
+
+  private void add(ReplicationChange change) {
+    switch (change) {
+      case ReplicationChange.PutPublication(var publication) -> {
+        write(publication.id());
+        writeName("publication", publication.name());
+      }
+      case ReplicationChange.DropPublication drop -> write(drop.publicationId());
+      case ReplicationChange.SetIdentity set ->
+          part("replica identity", set.identity().tableId(), "");
+      case ReplicationChange.PutSlot put -> writeName("replication slot", put.slot().name());
+      case ReplicationChange.DropSlot drop -> writeName("replication slot", drop.name());
+      case ReplicationChange.Truncated _ -> {}
     }
   }
 

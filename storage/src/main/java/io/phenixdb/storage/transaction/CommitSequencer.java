@@ -243,6 +243,9 @@ public final class CommitSequencer {
         steps.validate(validator());
       }
       transaction.system().requireUnsharded();
+      if (transaction.writeSet().catalog().publishes()) {
+        StreamPositions.leaveRoom(transaction.writeSet(), timestamps);
+      }
       Staged staged =
           stage(
               transaction,

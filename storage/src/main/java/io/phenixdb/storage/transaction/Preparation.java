@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TwoPhaseCommit;
@@ -29,7 +30,8 @@ record Preparation(EngineTransaction transaction) {
       throw follower;
     } else if (!isReadByAllNodes(system)) {
       throw refused("until all nodes are known to be upgraded");
-    } else if (transaction.writeSet().hasCatalogChanges()) {
+    } else if (transaction.writeSet().catalogChanges().stream()
+        .anyMatch(change -> ReplicationChange.truncatedTable(change) == null)) {
       throw refused("that has changed definitions, roles or privileges");
     } else if (!transaction.sequences().advances().isEmpty()) {
       throw refused("that has restarted a sequence");

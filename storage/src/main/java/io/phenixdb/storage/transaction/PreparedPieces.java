@@ -1,6 +1,8 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -29,6 +31,7 @@ final class PreparedPieces {
   private static final int LOCKS = 2;
   private static final int KEY_SHARES = 3;
   private static final int READ = 4;
+  private static final int TRUNCATED = 5;
 
   private static final int BRINGS_KEYS = 1;
   private static final int REMOVES_KEYS = 2;
@@ -90,6 +93,11 @@ final class PreparedPieces {
         (tableId, content) -> out.accept(schemaOf(tableId), piece(LOCKS, tableId, content)));
     locks.writeKeyShares(
         (tableId, content) -> out.accept(schemaOf(tableId), piece(KEY_SHARES, tableId, content)));
+    for (CatalogChange change : writes.catalogChanges()) {
+      if (ReplicationChange.truncatedTable(change) instanceof Long tableId) {
+        out.accept(Catalog.DEFAULT_SCHEMA, piece(TRUNCATED, tableId, _ -> {}));
+      }
+    }
     for (long tableId : transaction.reads().keySet()) {
       out.accept(Catalog.DEFAULT_SCHEMA, piece(READ, tableId, _ -> {}));
     }
@@ -139,6 +147,7 @@ final class PreparedPieces {
         case ROWS -> readRows(writes.table(tableId), in);
         case KEY_SHARES -> locks.readKeyShares(table, in);
         case READ -> transaction.reads(tableId).addAll();
+        case TRUNCATED -> transaction.change(new ReplicationChange.Truncated(tableId).change());
         default -> throw in.corrupt("a piece of unknown kind");
       }
     }

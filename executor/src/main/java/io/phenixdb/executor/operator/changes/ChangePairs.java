@@ -3,22 +3,46 @@ package io.phenixdb.executor.operator.changes;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.changes.PairingSorter.Entry;
 import io.phenixdb.executor.value.codec.TextOutput;
-import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import java.time.ZoneOffset;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs the rows that one commit has removed from a table and added to it by their primary key.
- * Unless both sides have the same keys in the same order, this is a sort-merge join, which spills.
+ * Pairs the rows that one commit has removed from a table and added to it by a key. Unless both
+ * sides have the same keys in the same order, this is a sort-merge join, which spills.
+ *
+ * @param operator what the temporary files are counted for
+ * @param key the ordinals of the key's columns; empty to pair no rows
+ * @param before what a change keeps of a removed row
  */
-record ChangePairs(
-    PhysicalPlan.Changes plan, TableDefinition table, TextOutput output, ExecutionContext context) {
+public record ChangePairs(
+    Object operator,
+    TableDefinition table,
+    List<Integer> key,
+    Function<ChangedRow, @Nullable String> before,
+    ExecutionContext context) {
+  /** Keys are only compared, so their texts do not depend on the session. */
+  private static final TextOutput KEY_OUTPUT = TextOutput.postgres(ZoneOffset.UTC);
 
-  enum Kind {
+  /** The ordinals of a table's primary key, or none. */
+  public static List<Integer> primaryKey(TableDefinition table) {
+    return table.primaryKey() instanceof KeyDefinition primary ? primary.columns() : List.of();
+  }
+
+  /** A text that is equal for rows with the same values in some columns. */
+  public static String keyText(ChangedRow row, TableDefinition table, List<Integer> ordinals) {
+    return row.key(table, ordinals, KEY_OUTPUT);
+  }
+
+  /** What happened to a row. */
+  public enum Kind {
     INSERT,
     UPDATE,
     DELETE
@@ -28,24 +52,24 @@ record ChangePairs(
    * One change.
    *
    * @param row the removed row of a delete, otherwise the added one
-   * @param before the removed row as JSON, if there is one and the plan asks for JSON
+   * @param before what is kept of the removed row, if there is one
    */
-  record Change(Kind kind, ChangedRow row, @Nullable String before) {}
+  public record Change(Kind kind, ChangedRow row, @Nullable String before) {}
 
   /**
    * Gives the deletes to a consumer, and then the updates and inserts, each in the order of the
    * feed.
    */
-  void forEach(TableChanges changes, Consumer<Change> consumer) {
+  public void forEach(TableChanges changes, Consumer<Change> consumer) {
     Iterable<ChangedRow> removed = ChangedRow.of(table, changes.removed());
     Iterable<ChangedRow> added = ChangedRow.of(table, changes.added());
-    if (table.primaryKey() == null || changes.removed().isEmpty() || changes.added().isEmpty()) {
+    if (key.isEmpty() || changes.removed().isEmpty() || changes.added().isEmpty()) {
       emit(removed, added, () -> null, consumer);
     } else if (haveSameKeys(removed.iterator(), added.iterator())) {
       Iterator<ChangedRow> old = removed.iterator();
-      added.forEach(row -> consumer.accept(new Change(Kind.UPDATE, row, json(old.next()))));
+      added.forEach(row -> consumer.accept(new Change(Kind.UPDATE, row, before.apply(old.next()))));
     } else {
-      try (PairingSorter paired = PairingSorter.byPosition(plan, context)) {
+      try (PairingSorter paired = PairingSorter.byPosition(operator, context)) {
         join(removed, added, paired);
         emit(removed, added, paired::next, consumer);
       }
@@ -55,7 +79,7 @@ record ChangePairs(
   private boolean haveSameKeys(Iterator<ChangedRow> left, Iterator<ChangedRow> right) {
     while (left.hasNext() && right.hasNext()) {
       context.checkCancelled();
-      if (!left.next().key(table, output).equals(right.next().key(table, output))) {
+      if (!keyText(left.next(), table, key).equals(keyText(right.next(), table, key))) {
         return false;
       }
     }
@@ -65,14 +89,14 @@ record ChangePairs(
   /** Adds the positions of both rows of each update to a sorter. */
   private void join(
       Iterable<ChangedRow> removed, Iterable<ChangedRow> added, PairingSorter paired) {
-    try (PairingSorter all = PairingSorter.byKey(plan, context)) {
+    try (PairingSorter all = PairingSorter.byKey(operator, context)) {
       long position = 0;
       for (ChangedRow row : removed) {
-        all.add(new Entry(row.key(table, output), position++, json(row)));
+        all.add(new Entry(keyText(row, table, key), position++, before.apply(row)));
       }
       long firstAdded = position;
       for (ChangedRow row : added) {
-        all.add(new Entry(row.key(table, output), position++, null));
+        all.add(new Entry(keyText(row, table, key), position++, null));
       }
       // Rows from before the key was added may have equal keys. The first of each side are paired.
       Entry old = null;
@@ -99,7 +123,7 @@ record ChangePairs(
       if (next != null && next.position() == position) {
         next = paired.get();
       } else {
-        consumer.accept(new Change(Kind.DELETE, row, json(row)));
+        consumer.accept(new Change(Kind.DELETE, row, before.apply(row)));
       }
       position++;
     }
@@ -112,9 +136,5 @@ record ChangePairs(
       }
       position++;
     }
-  }
-
-  private @Nullable String json(ChangedRow removed) {
-    return plan.asJson() ? removed.json(table, output) : null;
   }
 }

@@ -60,7 +60,12 @@ final class ChangeRows {
     long micros = DateTimes.toLocal((timestamp >> COUNTER_BITS) * 1_000, context.zone());
     Consumer<Change> appendValues =
         plan.asJson() ? pair -> appendJson(source, pair) : columnAppender(source);
-    new ChangePairs(plan, source, output, context)
+    new ChangePairs(
+            plan,
+            source,
+            ChangePairs.primaryKey(source),
+            removed -> plan.asJson() ? removed.json(source, output) : null,
+            context)
         .forEach(
             changes,
             pair -> {

@@ -11,7 +11,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns by their ordinal in the current table, with null for one that was added later
  */
-record ChangedRow(@Nullable ColumnVector[] columns, int index) {
+public record ChangedRow(@Nullable ColumnVector[] columns, int index) {
   /** The rows of some batches, of which it holds one at a time. */
-  static Iterable<ChangedRow> of(TableDefinition table, List<ChangedRows> batches) {
+  public static Iterable<ChangedRow> of(TableDefinition table, List<ChangedRows> batches) {
     return () ->
         batches.stream()
             .<ChangedRow>mapMulti((batch, rows) -> {
@@ -48,10 +47,10 @@ record ChangedRow(@Nullable ColumnVector[] columns, int index) {
     return columns;
   }
 
-  /** A text that is equal for rows with the same primary key. */
-  String key(TableDefinition table, TextOutput output) {
+  /** A text that is equal for rows with the same values in some columns. */
+  String key(TableDefinition table, List<Integer> ordinals, TextOutput output) {
     StringBuilder key = new StringBuilder();
-    for (int ordinal : Objects.requireNonNull(table.primaryKey()).columns()) {
+    for (int ordinal : ordinals) {
       appendValue(table, ordinal, output, key);
     }
     return key.toString();
@@ -74,14 +73,22 @@ record ChangedRow(@Nullable ColumnVector[] columns, int index) {
 
   private void appendValue(
       TableDefinition table, int ordinal, TextOutput output, StringBuilder json) {
+    if (text(table, ordinal, output) instanceof String text) {
+      JsonText.quote(json, text);
+    } else {
+      json.append("null");
+    }
+  }
+
+  /** The text of a column's value; null for NULL and for a column that the row lacks. */
+  public @Nullable String text(TableDefinition table, int ordinal, TextOutput output) {
     if (columns[ordinal] instanceof ColumnVector values
         && BoxedValues.get(values, index) instanceof Object value) {
       // The labels of an enum may have changed since the commit.
       DataType current = table.columns().get(ordinal).type();
       DataType type = current.kind() == TypeKind.ENUM ? current : values.type();
-      JsonText.quote(json, ValueText.of(type, value, output));
-    } else {
-      json.append("null");
+      return ValueText.of(type, value, output);
     }
+    return null;
   }
 }

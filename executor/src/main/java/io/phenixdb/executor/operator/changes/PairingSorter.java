@@ -34,7 +34,7 @@ final class PairingSorter implements AutoCloseable {
    * A row of a commit.
    *
    * @param position counts the removed rows, and then the added ones
-   * @param before a removed row as JSON
+   * @param before what is kept of a removed row
    */
   record Entry(String key, long position, @Nullable String before) {}
 

@@ -64,6 +64,11 @@ final class ConstraintRows {
           index.constraint() == null || !index.constraint().deferrable(),
           "indisvalid",
           true,
+          "indisreplident",
+          index
+              .name()
+              .name()
+              .equals(objects.catalog().replication().identity(index.table().id()).key()),
           "indisready",
           true,
           "indislive",

@@ -59,6 +59,7 @@ final class FunctionCalls implements CatalogCalls {
 
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
+  private final SlotRows slots;
   private final StatementRows statements;
   private final StatisticValues statistics;
   private final ExecutionContext context;
@@ -74,14 +75,15 @@ final class FunctionCalls implements CatalogCalls {
       Sizes sizes,
       ExecutionContext context,
       @Nullable Long followedMicros,
-      StorageEngine engine,
+      SlotRows slots,
       StatementRows statements,
       StatisticValues statistics) {
     this.statements = statements;
     this.statistics = statistics;
     this.context = context;
     this.followedMicros = followedMicros;
-    this.engine = engine;
+    this.slots = slots;
+    this.engine = slots.engine();
     this.user = context.user();
     this.database = context.catalogName();
 
@@ -223,7 +225,21 @@ final class FunctionCalls implements CatalogCalls {
               ? known.name()
               : "";
       case PG_TABLESPACE_LOCATION -> "";
-      case PG_RELATION_IS_PUBLISHABLE -> false;
+      case PG_RELATION_IS_PUBLISHABLE ->
+          new PublicationRows(objects, schemas).isPublishable(names.relation(present(first)));
+      case PG_GET_REPLICA_IDENTITY_INDEX ->
+          new PublicationRows(objects, schemas).identityIndex(names.relation(present(first)));
+      case PUBLICATION_TABLES ->
+          new PublicationRows(objects, schemas).tablesOf((String) present(first));
+      case CREATE_REPLICATION_SLOT ->
+          slots.create(
+              (String) present(first),
+              (String) present(arguments[1]),
+              isTrue(arguments, 2),
+              isTrue(arguments, 3));
+      case ADVANCE_REPLICATION_SLOT ->
+          slots.advance((String) present(first), (byte[]) present(arguments[1]));
+      case PG_DROP_REPLICATION_SLOT -> slots.drop((String) present(first));
       case PARTITION_ANCESTORS -> relation(first).ancestors();
       case PARTITION_TREE -> relation(first).partitionTree();
       case PG_PARTITION_ROOT -> relation(first).partitionRoot();
@@ -318,6 +334,9 @@ final class FunctionCalls implements CatalogCalls {
   }
 
   private byte[] logPosition() {
+    if (slots.position() instanceof Long position) {
+      return LogPositionCodec.box(position);
+    }
     return LogPositionCodec.box(
         engine.members().stream()
             .filter(SharedLog.Member::self)

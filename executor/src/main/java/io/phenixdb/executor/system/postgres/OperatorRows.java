@@ -113,7 +113,8 @@ final class OperatorRows {
 
   private static boolean isCompared(PostgresType type) {
     return switch (type) {
-      case CHAR, UNKNOWN, ACLITEM, RECORD, VOID, TRIGGER, PG_NODE_TREE, JSON, XID, VARCHAR -> false;
+      case CHAR, UNKNOWN, ACLITEM, RECORD, VOID, TRIGGER, PG_NODE_TREE, JSON, XID, XID8, VARCHAR ->
+          false;
       case INT2VECTOR, OIDVECTOR, LINE, LSEG, BOX, PATH, CIRCLE -> false;
       default -> !type.isReference();
     };

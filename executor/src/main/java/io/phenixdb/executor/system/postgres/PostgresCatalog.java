@@ -47,9 +47,7 @@ public final class PostgresCatalog {
           "pg_largeobject_metadata",
           "pg_opfamily",
           "pg_parameter_acl",
-          "pg_publication",
           "pg_publication_namespace",
-          "pg_publication_rel",
           "pg_rules",
           "pg_seclabel",
           "pg_seclabels",
@@ -64,10 +62,8 @@ public final class PostgresCatalog {
           "pg_ts_dict",
           "pg_ts_parser",
           "pg_ts_template",
-          "pg_publication_tables",
           "pg_replication_origin",
           "pg_replication_origin_status",
-          "pg_replication_slots",
           "pg_stat_progress_analyze",
           "pg_stat_progress_cluster",
           "pg_stat_progress_vacuum",
@@ -179,7 +175,7 @@ public final class PostgresCatalog {
             ? null
             : Long.valueOf(
                 1000 * CommitTimestamp.millis(context.transaction().snapshotTimestamp())),
-        engine,
+        new SlotRows(engine, sessions, context),
         new StatementRows(objects, statements, context),
         new StatisticValues((view, keys) -> read(view, keys, context)));
   }
@@ -303,7 +299,15 @@ public final class PostgresCatalog {
       case "pg_stat_progress_create_index" ->
           new ActivityRows(objects, sessions, context)::indexBuilds;
       case "pg_stat_statements_info" -> new StatementRows(objects, statements, context)::info;
-      case "pg_stat_replication" -> new ReplicationRows(engine, context)::replication;
+      case "pg_stat_replication" ->
+          listed -> {
+            new ReplicationRows(engine, context).replication(listed);
+            new SlotRows(engine, sessions, context).streams(listed);
+          };
+      case "pg_replication_slots" -> new SlotRows(engine, sessions, context)::slots;
+      case "pg_publication" -> new PublicationRows(objects, schemas)::publications;
+      case "pg_publication_rel" -> new PublicationRows(objects, schemas)::members;
+      case "pg_publication_tables" -> new PublicationRows(objects, schemas)::tables;
       case "pg_locks" -> new LockRows(sessions, context)::locks;
       case "pg_stat_user_tables", "pg_stat_all_tables" -> statistics::tables;
       case "pg_statio_user_tables", "pg_statio_all_tables" -> statistics::tableInput;

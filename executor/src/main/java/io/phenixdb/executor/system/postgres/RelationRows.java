@@ -105,7 +105,14 @@ final class RelationRows {
           "relispopulated",
           table == null || !table.unpopulated(),
           "relreplident",
-          stored ? 'd' : 'n',
+          stored
+              ? objects
+                  .catalog()
+                  .replication()
+                  .identity(partition == null ? id : partition.whole().id())
+                  .kind()
+                  .letter()
+              : 'n',
           "relacl",
           relation.kind() == Relation.COMPOSITE
               ? null

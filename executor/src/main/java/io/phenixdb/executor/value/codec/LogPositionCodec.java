@@ -24,6 +24,11 @@ public final class LogPositionCodec implements TypeCodec {
     return ExtendedValues.of(ByteBuffer.allocate(Long.BYTES).putLong(position).array());
   }
 
+  /** The position of a value. */
+  public static long unbox(byte[] value) {
+    return ByteBuffer.wrap(ExtendedValues.key(value)).getLong();
+  }
+
   /** The text of a position. */
   public static String text(long position) {
     return String.format(Locale.ROOT, "%X/%X", position >>> 32, position & 0xFFFF_FFFFL);

@@ -11,6 +11,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.NamedNotation;
+import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -84,7 +85,19 @@ public final class SetFunctions {
           "PG_PARTITION_TREE",
           "PG_OPTIONS_TO_TABLE",
           "PG_GET_KEYWORDS",
+          "PG_GET_PUBLICATION_TABLES",
+          "PG_CREATE_LOGICAL_REPLICATION_SLOT",
+          "PG_REPLICATION_SLOT_ADVANCE",
           "TAKE_NOTIFICATIONS");
+
+  private static final Set<String> OF_OTHER_REPLICATION =
+      Set.of(
+          "PG_CREATE_PHYSICAL_REPLICATION_SLOT",
+          "PG_COPY_LOGICAL_REPLICATION_SLOT",
+          "PG_LOGICAL_SLOT_GET_CHANGES",
+          "PG_LOGICAL_SLOT_PEEK_CHANGES",
+          "PG_LOGICAL_SLOT_GET_BINARY_CHANGES",
+          "PG_LOGICAL_SLOT_PEEK_BINARY_CHANGES");
 
   private final ExpressionBinder binder;
   private final Expressions make;
@@ -101,7 +114,7 @@ public final class SetFunctions {
 
   /** Whether a set-returning function has this name in upper case. */
   public static boolean has(String name) {
-    return SIMPLE.containsKey(name) || OTHERS.contains(name);
+    return SIMPLE.containsKey(name) || OTHERS.contains(name) || OF_OTHER_REPLICATION.contains(name);
   }
 
   /** Binds a call of one. */
@@ -144,6 +157,19 @@ public final class SetFunctions {
           "catdesc text",
           "baredesc text");
     }
+    if (call.name().equals("PG_CREATE_LOGICAL_REPLICATION_SLOT")) {
+      return fromTexts(call.renamed("CREATE_REPLICATION_SLOT"), "slot_name text", "lsn pg_lsn");
+    }
+    if (call.name().equals("PG_REPLICATION_SLOT_ADVANCE")) {
+      return fromTexts(
+          call.renamed("ADVANCE_REPLICATION_SLOT"), "slot_name text", "end_lsn pg_lsn");
+    }
+    if (OF_OTHER_REPLICATION.contains(call.name())) {
+      throw StatementErrors.unsupported(
+          call.place(),
+          call.name().toLowerCase(Locale.ROOT) + " is not supported",
+          "read a logical slot with START_REPLICATION, or a table with CHANGES");
+    }
     if (call.size() != 1) {
       throw call.undefined();
     }
@@ -177,6 +203,9 @@ public final class SetFunctions {
               "parentrelid regclass",
               "isleaf bool",
               "level int4");
+      case "PG_GET_PUBLICATION_TABLES" ->
+          fromTexts(
+              call.renamed("PUBLICATION_TABLES"), "relid oid", "attrs int2vector", "qual text");
       case "PG_OPTIONS_TO_TABLE" -> options(call);
       default -> members(call);
     };

@@ -131,6 +131,24 @@ public enum CatalogFunction implements ScalarFunction {
   PG_ENCODING_TO_CHAR(about(takes(INTEGER), VARCHAR)),
   PG_TABLESPACE_LOCATION(about(takes(ANY), VARCHAR)),
   PG_RELATION_IS_PUBLISHABLE(about(takes(ANY), BOOLEAN)),
+  /** The unique index that identifies the rows of a table in logical replication. */
+  PG_GET_REPLICA_IDENTITY_INDEX(about(takes(ANY), BIGINT)),
+  /** The rows of {@code pg_get_publication_tables}, each as an array of texts. */
+  PUBLICATION_TABLES(about(takes(VARCHAR), DataType.array(TEXTS)).hidden()),
+  /** Arguments: a name, a plugin [, temporary [, two-phase]]; one row of texts. */
+  CREATE_REPLICATION_SLOT(
+      takes(VARCHAR, VARCHAR, BOOLEAN, BOOLEAN)
+          .requiring(2)
+          .gives(DataType.array(TEXTS))
+          .varying(Stability.EFFECT)
+          .hidden()),
+  /** Arguments: a slot, a position; one row of texts. */
+  ADVANCE_REPLICATION_SLOT(
+      takes(VARCHAR, DataType.PG_LSN)
+          .gives(DataType.array(TEXTS))
+          .varying(Stability.EFFECT)
+          .hidden()),
+  PG_DROP_REPLICATION_SLOT(takes(VARCHAR).gives(VARCHAR).varying(Stability.EFFECT)),
   /** These give the rows of a set-returning function, each as an array of texts. */
   PARTITION_ANCESTORS(about(takes(ANY), DataType.array(TEXTS)).hidden()),
   PARTITION_TREE(about(takes(ANY), DataType.array(TEXTS)).hidden()),
@@ -155,7 +173,7 @@ public enum CatalogFunction implements ScalarFunction {
   HAS_SERVER_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
   /**
    * The end of this node's log: an entry's number in a cluster, else the bytes written since the
-   * start.
+   * start. While there are replication slots, the timestamp of the newest visible commit.
    */
   PG_CURRENT_WAL_LSN(
       about(takes(), DataType.PG_LSN)
@@ -214,7 +232,7 @@ public enum CatalogFunction implements ScalarFunction {
 
   @Override
   public boolean isVoid() {
-    return this == PG_STAT_STATEMENTS_RESET;
+    return this == PG_STAT_STATEMENTS_RESET || this == PG_DROP_REPLICATION_SLOT;
   }
 
   @Override

@@ -31,6 +31,7 @@ public enum PostgresType {
   /** The identifier of a row, which is shown as a block and an offset. */
   TID(27, 1010, 6, 'U', "tid", DataType.BIGINT),
   XID(28, 1011, 4, 'U', "xid", DataType.BIGINT),
+  XID8(5069, 271, 8, 'U', "xid8", DataType.BIGINT),
   /** An array that begins at 0. */
   OIDVECTOR(30, 1013, -1, 'A', "oidvector", DataType.array(DataType.BIGINT)),
   JSON(114, 199, -1, 'U', "json", DataType.JSON),

@@ -29,6 +29,7 @@ public final class BuiltInNames {
       time_bucket_gapfill timestampadd to_regclass to_regnamespace to_regproc to_regprocedure to_regrole
       to_regtype tumble unnest week year
       json_agg_strict json_object_agg_strict jsonb_agg_strict jsonb_object_agg_strict range_agg range_intersect_agg
+      pg_create_logical_replication_slot pg_get_publication_tables pg_replication_slot_advance
       aclexplode pg_input_is_valid pg_partition_tree skeys svals _pg_truetypid _pg_truetypmod xmlagg
       pg_sleep_for generate_dates standard_array_to_string standard_interval standard_json standard_round
       standard_row_to_json standard_texts standard_to_char standard_trunc standard_typeof standard_array_to_json

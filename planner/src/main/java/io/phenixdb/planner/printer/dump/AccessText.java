@@ -50,7 +50,7 @@ final class AccessText {
         names.put(
             object,
             switch (object.kind()) {
-              case SCHEMA, SERVER -> Identifiers.text(objects.label(object));
+              case SCHEMA, SERVER, PUBLICATION -> Identifiers.text(objects.label(object));
               case FUNCTION -> RoutineText.signature(requireNonNull(catalog.function(object.id())));
               default -> ObjectText.name(name);
             });

@@ -112,6 +112,7 @@ public final class DumpScript {
     script.indexesAndViews();
     permanent(catalog.graphs()).forEach(graph -> script.counts(graph, counts));
     script.rules();
+    new ReplicationText(catalog).statements().forEach(script::add);
     script.access();
     new CommentText(catalog).statements().forEach(script::add);
     return script.steps;

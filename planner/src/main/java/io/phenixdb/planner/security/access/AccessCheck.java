@@ -104,7 +104,7 @@ public final class AccessCheck {
   }
 
   /** Refuses who may not create schemas. */
-  void requireCreateSchema() {
+  public void requireCreateSchema() {
     token.requireUnlimited("create schemas");
     if (!mayCreateSchemas()) {
       throw refused(

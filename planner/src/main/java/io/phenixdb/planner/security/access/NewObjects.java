@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.DependencyGraph;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
@@ -126,6 +127,9 @@ record NewObjects(PlanningContext context, boolean copies) {
           member(Kind.GRAPH, create.graph());
       case CatalogChange.PutType put when catalog.type(put.type().id()) == null ->
           new Created(put.type().secured(), put.type().name().schema());
+      case CatalogChange.Replicate(ReplicationChange.PutPublication(var publication))
+          when catalog.replication().publication(publication.id()) == null ->
+          new Created(publication.secured(), "");
       case CatalogChange.CreateCollation create ->
           new Created(create.collation().secured(), create.collation().name().schema());
       default -> null;

@@ -389,6 +389,8 @@ public final class StatementAuthorization {
           ownerOrSchemaOwner(SecuredObject.collation(drop.name().schema(), drop.name().name()));
       case CatalogChange.PutExtension _, CatalogChange.DropExtension _ ->
           check.requireCreateSchema();
+      // The planners of publications and of ALTER TABLE check the owners.
+      case CatalogChange.Replicate _ -> {}
       case CatalogChange.CreateTier ignored -> check.requireExternalAccess("create a tier");
       case CatalogChange.AlterTier ignored -> check.requireExternalAccess("change a tier");
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");

@@ -40,7 +40,7 @@ final class TokenRules {
           case SEQUENCE ->
               inDefinition || token.allows(Privilege.INSERT, name.schema(), name.name());
           // The tables of a graph and the statements of a function are checked by themselves.
-          case GRAPH, FUNCTION, SCHEMA, SERVER, TYPE, COLLATION, DATABASE -> true;
+          case GRAPH, FUNCTION, SCHEMA, SERVER, TYPE, COLLATION, DATABASE, PUBLICATION -> true;
         };
     if (!allowed) {
       throw AccessCheck.refused(

@@ -44,6 +44,7 @@ import io.phenixdb.parser.foreign.UserMappingStatement;
 import io.phenixdb.parser.graph.AlterElementTable;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.CreatePropertyGraph;
+import io.phenixdb.parser.replication.PublicationStatement;
 import io.phenixdb.parser.routine.CallProcedure;
 import io.phenixdb.parser.routine.CreateAggregate;
 import io.phenixdb.parser.routine.CreateFunction;
@@ -124,6 +125,7 @@ import io.phenixdb.planner.statement.ddl.foreign.ServerPlanner;
 import io.phenixdb.planner.statement.ddl.graph.AlterGraphPlanner;
 import io.phenixdb.planner.statement.ddl.graph.EdgeProcedures;
 import io.phenixdb.planner.statement.ddl.graph.GraphPlanner;
+import io.phenixdb.planner.statement.ddl.replication.PublicationPlanner;
 import io.phenixdb.planner.statement.ddl.routine.AggregatePlanner;
 import io.phenixdb.planner.statement.ddl.routine.CallPlanner;
 import io.phenixdb.planner.statement.ddl.routine.FunctionPlanner;
@@ -239,6 +241,7 @@ public final class CommandPlanner {
       case ExtensionStatement extension -> new ExtensionPlanner(scope).plan(extension);
       case CreateCollation create -> new CollationPlanner(scope).create(create);
 
+      case PublicationStatement publication -> new PublicationPlanner(scope).plan(publication);
       case CreateServer create -> new ServerPlanner(scope).create(create);
       case AlterServer alter -> new ServerPlanner(scope).alter(alter);
       case DropStatement drop when drop.object == SchemaObject.SERVER ->

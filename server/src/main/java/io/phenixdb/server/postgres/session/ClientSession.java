@@ -17,6 +17,7 @@ import io.phenixdb.server.limit.RequestMemory;
 import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
+import io.phenixdb.server.postgres.replication.ReplicationMode;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
@@ -50,6 +51,9 @@ public final class ClientSession implements AutoCloseable {
   private long startedNanos;
   private volatile boolean busy;
   private volatile boolean cancelled;
+
+  /** Null unless the client has asked for replication. */
+  private volatile @Nullable ReplicationMode replication;
 
   /** Whether messages are skipped until the next Sync, since one before it has failed. */
   private boolean skipping;
@@ -85,6 +89,18 @@ public final class ClientSession implements AutoCloseable {
   /** Sets a setting at the start of the session; RESET returns to that value. */
   public void configure(String name, String value) {
     initial.set(name, value);
+  }
+
+  /** Accepts replication commands from now on; 42501 if the session's role may not use them. */
+  public void enterReplicationMode() {
+    replication =
+        new ReplicationMode(
+            (TransactionalSession) session, new ReplicationMode.Client(in, out, () -> cancelled));
+  }
+
+  /** Whether it sends the stream of a replication slot, which does not end by itself. */
+  public boolean isStreaming() {
+    return replication instanceof ReplicationMode mode && mode.isStreaming();
   }
 
   /** Tells the client the settings and that it may begin. */
@@ -187,7 +203,13 @@ public final class ClientSession implements AutoCloseable {
   private void query(ClientMessage message) {
     StatementText current = null;
     try {
-      List<StatementText> texts = StatementText.of(message.string(), false);
+      String sql = message.string();
+      if (replication instanceof ReplicationMode mode && mode.run(sql)) {
+        startedNanos = System.nanoTime(); // The length of a stream is no latency.
+        ready();
+        return;
+      }
+      List<StatementText> texts = StatementText.of(sql, false);
       if (texts.isEmpty()) {
         out.begin('I').end();
       }
@@ -288,7 +310,7 @@ public final class ClientSession implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
+    try (ReplicationMode _ = replication) {
       prepared.close();
     } finally {
       session.close();

@@ -47,7 +47,9 @@ public record SecuredObject(Kind kind, long id, String schema)
     /** A collation, known by its name. */
     COLLATION,
     /** The database that the catalog belongs to; see {@link SecuredObject#database}. */
-    DATABASE;
+    DATABASE,
+    /** A publication. */
+    PUBLICATION;
 
     /** The privileges that can be granted on it: what ALL stands for. */
     public Set<Privilege> privileges() {
@@ -58,7 +60,7 @@ public record SecuredObject(Kind kind, long id, String schema)
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
         case DATABASE -> EnumSet.of(Privilege.TEMPORARY, Privilege.CONNECT);
-        case COLLATION -> EnumSet.noneOf(Privilege.class);
+        case COLLATION, PUBLICATION -> EnumSet.noneOf(Privilege.class);
         case SEQUENCE -> EnumSet.of(Privilege.SELECT, Privilege.UPDATE, Privilege.USAGE);
         case SERVER, TYPE -> EnumSet.of(Privilege.USAGE);
         case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
@@ -78,6 +80,7 @@ public record SecuredObject(Kind kind, long id, String schema)
         case TYPE -> "type";
         case COLLATION -> "collation";
         case DATABASE -> "database";
+        case PUBLICATION -> "publication";
       };
     }
   }
@@ -120,7 +123,7 @@ public record SecuredObject(Kind kind, long id, String schema)
       case SCHEMA -> schema.equals(DEFAULT_SCHEMA) ? Privilege.USAGE : null;
       case TYPE -> Privilege.USAGE;
       case DATABASE -> Privilege.valueOf(schema);
-      case TABLE, VIEW, SEQUENCE, GRAPH, SERVER, COLLATION -> null;
+      case TABLE, VIEW, SEQUENCE, GRAPH, SERVER, COLLATION, PUBLICATION -> null;
     };
   }
 

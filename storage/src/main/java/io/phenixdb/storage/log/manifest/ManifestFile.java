@@ -23,7 +23,7 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 19;
+  private static final long FORMAT_VERSION = 20;
   private static final JsonEnvelope ENVELOPE =
       new JsonEnvelope(FORMAT, FORMAT_VERSION, "manifest", "restore it from a backup");
 

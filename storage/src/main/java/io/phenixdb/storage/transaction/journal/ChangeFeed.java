@@ -1,18 +1,12 @@
 package io.phenixdb.storage.transaction.journal;
 
-import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.codec.ByteReader;
-import io.phenixdb.storage.column.codec.ByteWriter;
-import io.phenixdb.storage.column.codec.ColumnCodec;
 import io.phenixdb.storage.engine.EventJournal.ChangeConsumer;
-import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
-import io.phenixdb.storage.runtime.json.JsonText;
-import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.transaction.journal.FeedCommit.Header;
 import java.io.IOException;
@@ -20,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  * then at most 1 MiB less of the commit's content. The content: {@code varint} number of tables,
  * for each {@code varint} table id and twice (removed, added) {@code varint} number of batches; a
  * batch: {@code varint} rows, {@code varint} columns, for each {@code varint} column id, its type
- * as a string of JSON, the column as in the commit log. The content ends with the u64 timestamp of
- * the commit before. A commit that a crash has cut off is written again from its first part.
+ * as a string of JSON, the column as in the commit log. Then come the u64 timestamp of the commit
+ * before, and the definitions of published tables. A commit that a crash has cut off is written
+ * again from its first part.
  */
 public final class ChangeFeed extends Journal {
-  private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
   private static final int BYTES_A_MARK = 256 << 10;
 
   /** What passing an entry costs beside its content, as bytes. */
@@ -63,6 +57,7 @@ public final class ChangeFeed extends Journal {
   private @Nullable Long completeAfter;
 
   private final ErasedChanges erased;
+  private final FeedWriter writer;
 
   private long lastLogIndex;
   private long lastTimestamp;
@@ -83,6 +78,7 @@ public final class ChangeFeed extends Journal {
   private ChangeFeed(JournalQueue queue, Ends ends, ErasedChanges erased) {
     super(queue);
     this.erased = erased;
+    this.writer = new FeedWriter(queue);
     this.lastLogIndex = ends.last;
     this.unordered = ends.unordered;
     this.gap = ends.gap;
@@ -154,29 +150,9 @@ public final class ChangeFeed extends Journal {
     if (logIndex <= lastLogIndex) {
       return;
     }
-    write(queue, logIndex, timestamp, tables, previous);
+    writer.write(logIndex, timestamp, tables, previous);
     lastLogIndex = logIndex;
     lastTimestamp = Math.max(lastTimestamp, timestamp);
-  }
-
-  /** Appends the entries of a commit to a queue. */
-  static void write(
-      JournalQueue queue,
-      long logIndex,
-      long timestamp,
-      List<FedTable> tables,
-      @Nullable Long previous) {
-    PartWriter parts = new PartWriter(queue, logIndex, timestamp);
-    parts.content.putVarLong(tables.size());
-    for (FedTable table : tables) {
-      parts.content.putVarLong(table.tableId());
-      write(table.removed(), parts);
-      write(table.added(), parts);
-    }
-    if (previous != null) {
-      parts.content.putLong(previous);
-    }
-    parts.end();
   }
 
   /** Notes a commit whose rows are unknown. Reading from a position before it fails from now on. */
@@ -196,65 +172,6 @@ public final class ChangeFeed extends Journal {
   public synchronized void resumeAt(long logIndex, long timestamp) {
     if (resumed && lastLogIndex < logIndex && lastTimestamp < timestamp) {
       appendGap(logIndex, timestamp);
-    }
-  }
-
-  private static void write(FedTable.Batches batches, PartWriter parts) {
-    ByteWriter out = parts.content;
-    out.putVarLong(batches.count());
-    for (ChangedRows batch : batches.rows()) {
-      out.putVarLong(batch.rows().size());
-      out.putVarLong(batch.columnIds().length);
-      for (int i = 0; i < batch.columnIds().length; i++) {
-        ColumnVector column = batch.rows().column(i);
-        out.putVarLong(batch.columnIds()[i]);
-        out.putString(JsonText.write(RecordJson.toJson(column.type())));
-        ColumnCodec.write(column, out);
-      }
-      parts.flush();
-    }
-  }
-
-  /** Cuts the content of a commit into entries while it is written. */
-  private static final class PartWriter {
-    final ByteWriter content = new ByteWriter(4096);
-    private final JournalQueue queue;
-    private final long logIndex;
-    private final long timestamp;
-    private int part;
-
-    PartWriter(JournalQueue queue, long logIndex, long timestamp) {
-      this.queue = queue;
-      this.logIndex = logIndex;
-      this.timestamp = timestamp;
-    }
-
-    /** Appends what is more than the last part may have. */
-    void flush() {
-      int from = 0;
-      for (; content.size() - from > PART_BYTES; from += PART_BYTES) {
-        append(from, PART_BYTES, false);
-      }
-      if (from > 0) {
-        byte[] rest = Arrays.copyOfRange(content.array(), from, content.size());
-        content.clear();
-        content.putBytes(rest, 0, rest.length);
-      }
-    }
-
-    void end() {
-      flush();
-      append(0, content.size(), true);
-    }
-
-    private void append(int from, int count, boolean last) {
-      ByteWriter out = new ByteWriter(count + 32);
-      out.putLong(logIndex);
-      out.putLong(timestamp);
-      out.putInt(part++);
-      out.putByte(last ? 1 : 0);
-      out.putBytes(content.array(), from, count);
-      queue.append(out.toByteArray());
     }
   }
 
@@ -291,6 +208,16 @@ public final class ChangeFeed extends Journal {
   /** The timestamp of the last commit whose changes of any of some tables are erased, or 0. */
   public long erasedUpTo(Collection<Long> tableIds) {
     return erased.latest(tableIds).timestamp();
+  }
+
+  /** The timestamp of the last commit from which changes of any table are erased, or 0. */
+  public long erasedUpTo() {
+    return erasedUpTo(List.of(ErasedChanges.ANY_TABLE));
+  }
+
+  /** The size of the days that have the commits after a timestamp. */
+  public long bytesAfter(long timestamp) {
+    return queue.bytesFromLast(first -> Header.read(first).timestamp() <= timestamp);
   }
 
   /** The log index up to which no reader gets the changes of a table. */
@@ -412,6 +339,25 @@ public final class ChangeFeed extends Journal {
 
   private void readAsWritten(
       FeedRequest request, long fromTimestamp, boolean seeksByTime, ChangeConsumer consumer) {
+    scan(
+        request,
+        fromTimestamp,
+        seeksByTime,
+        (header, commit) -> {
+          for (TableChanges table : commit.tables()) {
+            if (request.tableIds().contains(table.tableId())) {
+              consumer.commit(header.logIndex(), header.timestamp(), table);
+            }
+          }
+        });
+  }
+
+  /** Gives the commits of a request to a consumer, with the changes of all tables. */
+  void scan(
+      FeedRequest request,
+      long fromTimestamp,
+      boolean seeksByTime,
+      BiConsumer<Header, FeedContent.Decoded> consumer) {
     Pieces pieces = new Pieces();
     NavigableMap<Long, JournalQueue.Place> known = seeksByTime ? timeMarks : marks;
     Map.Entry<Long, JournalQueue.Place> mark =
@@ -437,11 +383,7 @@ public final class ChangeFeed extends Journal {
             return true;
           }
           if (pieces.add(header, place, in) instanceof FeedContent.Decoded commit) {
-            for (TableChanges table : commit.tables()) {
-              if (request.tableIds().contains(table.tableId())) {
-                consumer.commit(index, timestamp, table);
-              }
-            }
+            consumer.accept(header, commit);
           }
           return !request.enough().getAsBoolean();
         });

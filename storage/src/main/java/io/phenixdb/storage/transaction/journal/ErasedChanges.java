@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 record ErasedChanges(List<Mark> tables) {
   private static final String FILE = "ERASED.json";
 
+  /** The id in the mark that covers all tables, dropped ones too. */
+  static final long ANY_TABLE = 0;
+
   /** The last commit whose changes of a table are erased. */
   record Mark(long tableId, long logIndex, long timestamp) {
     static final Mark NONE = new Mark(0, 0, 0);

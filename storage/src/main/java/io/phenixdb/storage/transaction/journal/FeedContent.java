@@ -26,8 +26,11 @@ final class FeedContent {
    *
    * @param previous the timestamp of the shard's commit before it; null in some entries of earlier
    *     releases
+   * @param published for each table as in {@link FedTable}; empty if none is published
+   * @param sizeBytes of its content
    */
-  record Decoded(List<TableChanges> tables, @Nullable Long previous) {}
+  record Decoded(
+      List<TableChanges> tables, @Nullable Long previous, List<byte[]> published, long sizeBytes) {}
 
   Decoded read(FeedCommit commit) {
     FeedCommit.Cursor in = commit.new Cursor(0);
@@ -37,7 +40,12 @@ final class FeedContent {
       List<ChangedRows> removed = readBatches(commit, in);
       tables.add(new TableChanges(tableId, removed, readBatches(commit, in)));
     }
-    return new Decoded(tables, in.isAtEnd() ? null : in.read(ByteReader::getLong));
+    Long previous = in.isAtEnd() ? null : in.read(ByteReader::getLong);
+    List<byte[]> published = new ArrayList<>();
+    while (!in.isAtEnd()) {
+      published.add(in.read(ByteReader::getSizedBytes));
+    }
+    return new Decoded(tables, previous, published, in.offset());
   }
 
   /** Keeps the batches of a small commit, and only the offsets of those of a large one. */

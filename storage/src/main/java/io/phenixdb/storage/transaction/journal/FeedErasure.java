@@ -55,6 +55,7 @@ public final class FeedErasure {
   private final Roaring64Bitmap rewritten = new Roaring64Bitmap();
 
   private final Set<Long> unread = new HashSet<>();
+  private boolean heldBySlot;
 
   /** Tells whether all named consumers of a table have read a commit. */
   @FunctionalInterface
@@ -67,8 +68,14 @@ public final class FeedErasure {
    *
    * @param catalog as of the timestamp
    * @param timestamp later commits stay
+   * @param slotPosition a replication slot still needs the commits after it
    */
-  public record Scope(Set<Long> tableIds, Catalog catalog, long timestamp, Consumers consumers) {}
+  public record Scope(
+      Set<Long> tableIds,
+      Catalog catalog,
+      long timestamp,
+      Consumers consumers,
+      long slotPosition) {}
 
   /** An erasure that {@code check} can cancel. */
   public FeedErasure(Scope scope, Runnable check) {
@@ -112,7 +119,10 @@ public final class FeedErasure {
     if (table != null && !isUnreadable && !hasDeadValues(changes, table)) {
       return;
     }
-    if (isUnreadable || scope.consumers().haveRead(id, commit.logIndex(), commit.timestamp())) {
+    if (commit.timestamp() > scope.slotPosition()) {
+      heldBySlot = true;
+    } else if (isUnreadable
+        || scope.consumers().haveRead(id, commit.logIndex(), commit.timestamp())) {
       marks.merge(id, new Mark(id, commit.logIndex(), commit.timestamp()), Mark::later);
       commits.forEach(rewritten::addLong);
       commits.clear();
@@ -134,6 +144,11 @@ public final class FeedErasure {
     return unread;
   }
 
+  /** Whether deleted rows stay in the feed, because a replication slot has not passed them. */
+  public boolean isHeldBySlot() {
+    return heldBySlot;
+  }
+
   /** Replaces the files. Unless it fails before that, the feed is closed afterwards. */
   public void apply(ChangeFeed feed, Encryption files, Path folder) throws IOException {
     Disk disk = files.disk();
@@ -152,8 +167,10 @@ public final class FeedErasure {
       for (long day : days) {
         copy(feed, day, pieces, files, copies(folder).resolve(Long.toString(day)));
       }
+      Mark last = marks.values().stream().reduce(Mark.NONE, Mark::later);
       ErasedChanges.read(disk, folder)
           .with(marks.values().stream().filter(this::isOfTable).toList())
+          .with(List.of(new Mark(ErasedChanges.ANY_TABLE, last.logIndex(), last.timestamp())))
           .write(disk, folder);
       feed.close();
       replace(days, disk, folder);
@@ -171,6 +188,7 @@ public final class FeedErasure {
       throws IOException {
     Clock clock = Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(day)), ZoneOffset.UTC);
     try (JournalQueue copy = JournalQueue.open(files, to, clock, JournalQueue.NOTHING, _ -> true)) {
+      FeedWriter writer = new FeedWriter(copy);
       feed.queue.readFrom(
           new JournalQueue.Place(day, 0),
           (place, in) -> {
@@ -189,8 +207,7 @@ public final class FeedErasure {
                       .filter(table -> !isErased(table, header))
                       .map(FeedErasure::fed)
                       .toList();
-              ChangeFeed.write(
-                  copy, header.logIndex(), header.timestamp(), kept, commit.previous());
+              writer.write(header.logIndex(), header.timestamp(), kept, commit.previous());
             }
             return true;
           });

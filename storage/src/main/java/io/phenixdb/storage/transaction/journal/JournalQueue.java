@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.queue.ChronicleQueue;
@@ -392,6 +393,30 @@ final class JournalQueue implements AutoCloseable {
     } catch (IOException e) {
       throw DiskFailure.of("cannot list the journal in " + folder, e);
     }
+  }
+
+  /** The size of the days from the last one on whose first entry passes a test, or of all. */
+  synchronized long bytesFromLast(Predicate<ByteReader> test) {
+    long bytes = 0;
+    boolean[] found = {false};
+    try {
+      for (Path day : seals.days().reversed()) {
+        if (!found[0]) {
+          bytes += disk.sizeBytes(day);
+          var _ =
+              entries.read(
+                  dayOf(day),
+                  0,
+                  (_, first) -> {
+                    found[0] = test.test(first);
+                    return false;
+                  });
+        }
+      }
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot list the journal in " + folder, e);
+    }
+    return bytes;
   }
 
   /** Makes everything appended survive a power failure. */

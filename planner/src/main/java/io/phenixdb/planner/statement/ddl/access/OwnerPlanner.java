@@ -15,6 +15,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.ReplicationChange;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -170,6 +171,7 @@ public final class OwnerPlanner {
         }
         case COLLATION -> drops.add(requireNonNull(catalog.collations().get(name)));
         case DATABASE -> throw new IllegalStateException("the database has no owner entry");
+        case PUBLICATION -> changes.add(new ReplicationChange.DropPublication(id).change());
         case SERVER -> changes.add(new CatalogChange.DropServer(id));
         case SCHEMA -> changes.add(new CatalogChange.DropSchema(object.schema()));
       }

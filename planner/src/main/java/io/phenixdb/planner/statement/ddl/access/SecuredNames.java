@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.parser.access.GrantTarget;
 import io.phenixdb.parser.routine.RoutineName;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.statement.ddl.replication.PublicationPlanner;
 import io.phenixdb.planner.statement.ddl.routine.RoutineNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.ForeignOptions;
@@ -44,6 +45,7 @@ record SecuredNames(DdlScope scope) {
               required(scope.names().find(name, catalog::sequence), Kind.SEQUENCE, name).id());
       case DATABASE -> throw new IllegalArgumentException("a database is no object of the catalog");
       case GRAPH -> one(Kind.GRAPH, scope.names().graph(name).id());
+      case PUBLICATION -> List.of(new PublicationPlanner(scope).find(name).secured());
       case SERVER -> one(Kind.SERVER, ForeignOptions.server(scope, name).id());
       case FUNCTION ->
           one(Kind.FUNCTION, new RoutineNames(scope).required((RoutineName) name).id());

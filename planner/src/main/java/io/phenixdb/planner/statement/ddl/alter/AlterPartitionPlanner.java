@@ -8,6 +8,7 @@ import io.phenixdb.parser.ddl.alter.AlterTable;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
 import io.phenixdb.parser.ddl.alter.NamedAction;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
+import io.phenixdb.parser.ddl.alter.SetReplicaIdentity;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
@@ -61,6 +62,8 @@ final class AlterPartitionPlanner {
     return switch (statement.actions.getFirst()) {
       case AddConstraint add -> add(add.constraint);
       case DropConstraint drop -> drop(drop);
+      case SetReplicaIdentity _ ->
+          DdlScope.ignored(statement.title(), "a partition has the replica identity of its table");
       case SetColumnNotNull set -> setNotNull(set);
       case NamedAction named
           when named.action() == NamedAction.Kind.ENABLE_TRIGGER

@@ -22,6 +22,7 @@ import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.parser.ddl.alter.SetDistribution;
+import io.phenixdb.parser.ddl.alter.SetReplicaIdentity;
 import io.phenixdb.parser.ddl.alter.SetRowSecurity;
 import io.phenixdb.parser.ddl.alter.SetTier;
 import io.phenixdb.parser.ddl.alter.SetTiering;
@@ -35,6 +36,7 @@ import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.statement.ddl.replication.ReplicaIdentities;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
@@ -139,6 +141,7 @@ public record AlterTablePlanner(DdlScope scope) {
         || !statement.actions.stream()
             .allMatch(action ->
                 action instanceof SetRowSecurity
+                    || action instanceof SetReplicaIdentity
                     || action instanceof SetViewOptions
                     || (RenamePlanner.renames(action) && found.continuous() == null))) {
       var unused = scope.names().filledByUsers(statement.table);
@@ -420,6 +423,9 @@ public record AlterTablePlanner(DdlScope scope) {
       case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
       case AlterIdentity alter -> new IdentityPlanner(scope).alter(alteration, alter);
       case SetRowSecurity set -> setRowSecurity(alteration, set);
+      case SetReplicaIdentity set ->
+          alteration.after.add(
+              ReplicaIdentities.set(alteration.draft.definition(), set, scope.catalog()));
       case AddTierPolicy add -> new TierPolicyPlanner(scope).add(alteration, add);
       case DropTierPolicy drop -> new TierPolicyPlanner(scope).drop(alteration, drop);
       default ->

@@ -1,0 +1,116 @@
+package io.phenixdb.storage.transaction.journal;
+
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ColumnCodec;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.EventJournal.ChangedRows;
+import io.phenixdb.storage.runtime.json.JsonText;
+import io.phenixdb.storage.runtime.json.RecordJson;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Writes commits as the entries of a {@link ChangeFeed}. Confined to one thread at a time. */
+final class FeedWriter {
+  private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
+  private static final int FIRST_BYTES = 1024;
+  private static final int MAX_TYPES = 1024;
+
+  private final JournalQueue queue;
+
+  /** The JSON of types, which costs more to write than a row. */
+  private final Map<DataType, byte[]> types = new HashMap<>();
+
+  FeedWriter(JournalQueue queue) {
+    this.queue = queue;
+  }
+
+  /** Appends the entries of a commit. */
+  void write(long logIndex, long timestamp, List<FedTable> tables, @Nullable Long previous) {
+    Parts parts = new Parts(logIndex, timestamp);
+    parts.content.putVarLong(tables.size());
+    boolean published = false;
+    for (FedTable table : tables) {
+      parts.content.putVarLong(table.tableId());
+      write(table.removed(), parts);
+      write(table.added(), parts);
+      published |= table.published().length > 0;
+    }
+    if (previous != null) {
+      parts.content.putLong(previous);
+    }
+    if (published) {
+      tables.forEach(table -> parts.content.putSizedBytes(table.published()));
+    }
+    parts.end();
+  }
+
+  private void write(FedTable.Batches batches, Parts parts) {
+    ByteWriter out = parts.content;
+    out.putVarLong(batches.count());
+    for (ChangedRows batch : batches.rows()) {
+      out.putVarLong(batch.rows().size());
+      out.putVarLong(batch.columnIds().length);
+      for (int i = 0; i < batch.columnIds().length; i++) {
+        ColumnVector column = batch.rows().column(i);
+        out.putVarLong(batch.columnIds()[i]);
+        out.putSizedBytes(json(column.type()));
+        ColumnCodec.write(column, out);
+      }
+      parts.flush();
+    }
+  }
+
+  private byte[] json(DataType type) {
+    if (types.size() > MAX_TYPES) {
+      types.clear();
+    }
+    return types.computeIfAbsent(
+        type, key -> JsonText.write(RecordJson.toJson(key)).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Cuts the content of a commit into entries while it is written. */
+  private final class Parts {
+    final ByteWriter content = new ByteWriter(FIRST_BYTES);
+    private final long logIndex;
+    private final long timestamp;
+    private int part;
+
+    Parts(long logIndex, long timestamp) {
+      this.logIndex = logIndex;
+      this.timestamp = timestamp;
+    }
+
+    /** Appends what is more than the last part may have. */
+    void flush() {
+      int from = 0;
+      for (; content.size() - from > PART_BYTES; from += PART_BYTES) {
+        append(from, PART_BYTES, false);
+      }
+      if (from > 0) {
+        byte[] rest = Arrays.copyOfRange(content.array(), from, content.size());
+        content.clear();
+        content.putBytes(rest, 0, rest.length);
+      }
+    }
+
+    void end() {
+      flush();
+      append(0, content.size(), true);
+    }
+
+    private void append(int from, int count, boolean last) {
+      ByteWriter out = new ByteWriter(count + 32);
+      out.putLong(logIndex);
+      out.putLong(timestamp);
+      out.putInt(part++);
+      out.putByte(last ? 1 : 0);
+      out.putBytes(content.array(), from, count);
+      queue.append(out.toByteArray());
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.phenixdb.storage.transaction.journal;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.engine.PublicationFeed.Commit;
+import io.phenixdb.storage.engine.PublicationFeed.Portion;
+import io.phenixdb.storage.engine.PublicationFeed.Table;
+import io.phenixdb.storage.engine.PublishedTable;
+import io.phenixdb.storage.transaction.journal.FeedCommit.Header;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Reads the changes of published tables from a {@link ChangeFeed}. Thread-safe. */
+public final class PublishedCommits {
+  /** A portion ends with the commit that reaches this size. */
+  private static final long PORTION_BYTES = 1 << 20;
+
+  private static final int MAX_DEFINITIONS = 4096;
+
+  /** By their bytes, which cost more to decode than a commit. */
+  private final Map<ByteBuffer, PublishedTable> definitions = new ConcurrentHashMap<>();
+
+  /**
+   * The next commits after a position.
+   *
+   * @param horizon the feed has all commits up to here
+   */
+  public Portion after(ChangeFeed feed, long position, long horizon) {
+    Reading reading = new Reading(position);
+    feed.scan(
+        new FeedRequest(Set.of(), 0, 0, false, reading::isFull), position + 1, true, reading::add);
+    return new Portion(
+        reading.commits,
+        reading.isFull() ? reading.end : Math.max(reading.end, horizon),
+        reading.isFull());
+  }
+
+  private PublishedTable definition(byte[] bytes) {
+    if (definitions.size() > MAX_DEFINITIONS) {
+      definitions.clear();
+    }
+    return definitions.computeIfAbsent(
+        ByteBuffer.wrap(bytes), _ -> PublishedTableCodec.decode(bytes));
+  }
+
+  private final class Reading {
+    final List<Commit> commits = new ArrayList<>();
+    long end;
+    private long bytes;
+
+    Reading(long position) {
+      this.end = position;
+    }
+
+    boolean isFull() {
+      return bytes >= PORTION_BYTES;
+    }
+
+    void add(Header header, FeedContent.Decoded commit) {
+      // The empty entry of a checkpoint can bear the timestamp of a commit that follows it.
+      if (commit.tables().isEmpty() || header.timestamp() <= end) {
+        return;
+      }
+      end = header.timestamp();
+      bytes += commit.sizeBytes();
+      List<Table> tables = new ArrayList<>();
+      for (int i = 0; i < commit.published().size(); i++) {
+        if (commit.published().get(i).length > 0) {
+          tables.add(new Table(definition(commit.published().get(i)), commit.tables().get(i)));
+        }
+      }
+      if (!tables.isEmpty()) {
+        commits.add(new Commit(header.logIndex(), end, requireNonNull(commit.previous()), tables));
+      }
+    }
+  }
+}
