@@ -1,7 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -199,7 +197,10 @@ record PreparedRecord(Map<Long, List<Long>> rowIds) {
           table,
           request,
           (rows, row) -> {
-            Restoring owner = requireNonNull(byId.get(((LongColumn) rows.column(0)).get(row)));
+            Restoring owner = byId.get(((LongColumn) rows.column(0)).get(row));
+            if (owner == null) {
+              return; // Its deletion was lost with the destroyed key of a schema.
+            }
             owner.record().add(table.id(), ((LongColumn) rows.column(1)).get(row));
             if (!rows.column(2).isNull(row)) {
               owner.pieces().read(((BytesColumn) rows.column(2)).get(row));
