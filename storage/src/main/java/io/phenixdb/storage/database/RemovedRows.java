@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.log.effects.EndedRows;
+import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.LocatedRows;
@@ -10,6 +11,8 @@ import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.journal.FedTable;
 import io.phenixdb.storage.transaction.journal.FedTable.Batches;
+import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PrimitiveIterator;
@@ -24,6 +27,9 @@ import java.util.stream.StreamSupport;
  */
 final class RemovedRows {
   private static final int BATCH_ROWS = 4096;
+
+  /** So few rows are read at once, which costs a small commit less than reading them on demand. */
+  private static final int FEW_ROWS = 16;
 
   private RemovedRows() {}
 
@@ -43,13 +49,21 @@ final class RemovedRows {
         store == null
             ? new Batches(0, List.of())
             : read(store, ColumnSelection.all(table), effects.ended());
+    List<InsertedRows> inserted = effects.inserted();
     Batches added =
         new Batches(
-            effects.inserted().size(),
-            () ->
-                effects.inserted().stream()
-                    .map(rows -> new ChangedRows(rows.columnIds(), rows.rows()))
-                    .iterator());
+            inserted.size(),
+            new AbstractList<ChangedRows>() {
+              @Override
+              public ChangedRows get(int index) {
+                return new ChangedRows(inserted.get(index).columnIds(), inserted.get(index).rows());
+              }
+
+              @Override
+              public int size() {
+                return inserted.size();
+              }
+            });
     return new FedTable(table.id(), removed, added);
   }
 
@@ -94,6 +108,15 @@ final class RemovedRows {
 
   /** The sizes of the batches are fixed first: estimates change when rows move to other blocks. */
   static Batches read(TableStore store, ColumnSelection all, EndedRows ended) {
+    if (ended.count() <= FEW_ROWS) {
+      List<ChangedRows> batches = new ArrayList<>();
+      for (long[] rowIds : ended) {
+        LocatedRows.of(store, rowIds)
+            .split(all)
+            .forEach(rows -> batches.add(new ChangedRows(all.ids(), rows.read(all))));
+      }
+      return new Batches(batches.size(), batches);
+    }
     int[] sizes =
         batches(ended)
             .flatMap(rowIds -> LocatedRows.of(store, rowIds).split(all).stream())

@@ -79,7 +79,10 @@ public record ChangePairs(
   private boolean haveSameKeys(Iterator<ChangedRow> left, Iterator<ChangedRow> right) {
     while (left.hasNext() && right.hasNext()) {
       context.checkCancelled();
-      if (!keyText(left.next(), table, key).equals(keyText(right.next(), table, key))) {
+      ChangedRow old = left.next();
+      ChangedRow row = right.next();
+      if (!old.hasSameNumbers(row, key)
+          && !keyText(old, table, key).equals(keyText(row, table, key))) {
         return false;
       }
     }

@@ -7,10 +7,13 @@ import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +25,31 @@ public record ChangedRow(@Nullable ColumnVector[] columns, int index) {
   /** The rows of some batches, of which it holds one at a time. */
   public static Iterable<ChangedRow> of(TableDefinition table, List<ChangedRows> batches) {
     return () ->
-        batches.stream()
-            .<ChangedRow>mapMulti((batch, rows) -> {
-              @Nullable ColumnVector[] columns = columns(table, batch);
-              for (int index = 0; index < batch.rows().size(); index++) {
-                rows.accept(new ChangedRow(columns, index));
-              }
-            })
-            .iterator();
+        new Iterator<>() {
+          private final Iterator<ChangedRows> rest = batches.iterator();
+          private @Nullable ColumnVector[] columns = {};
+          private int size;
+          private int index;
+
+          @Override
+          public boolean hasNext() {
+            while (index == size && rest.hasNext()) {
+              ChangedRows batch = rest.next();
+              columns = columns(table, batch);
+              size = batch.rows().size();
+              index = 0;
+            }
+            return index < size;
+          }
+
+          @Override
+          public ChangedRow next() {
+            if (!hasNext()) {
+              throw new NoSuchElementException();
+            }
+            return new ChangedRow(columns, index++);
+          }
+        };
   }
 
   private static @Nullable ColumnVector[] columns(TableDefinition table, ChangedRows batch) {
@@ -37,14 +57,27 @@ public record ChangedRow(@Nullable ColumnVector[] columns, int index) {
     for (int i = 0; i < columns.length; i++) {
       ColumnDefinition wanted = table.columns().get(i);
       for (int j = 0; j < batch.columnIds().length; j++) {
-        ColumnVector column = batch.rows().column(j);
         if (batch.columnIds()[j] == wanted.id()
-            && column.type().layout() == wanted.type().layout()) {
-          columns[i] = column;
+            && batch.rows().column(j).type().layout() == wanted.type().layout()) {
+          columns[i] = batch.rows().column(j);
         }
       }
     }
     return columns;
+  }
+
+  /** Whether another row has the same numbers in some columns. False for NULL and other types. */
+  boolean hasSameNumbers(ChangedRow other, List<Integer> ordinals) {
+    for (int ordinal : ordinals) {
+      if (!(columns[ordinal] instanceof LongColumn own
+              && other.columns[ordinal] instanceof LongColumn theirs)
+          || own.isNull(index)
+          || theirs.isNull(other.index)
+          || own.get(index) != theirs.get(other.index)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** A text that is equal for rows with the same values in some columns. */

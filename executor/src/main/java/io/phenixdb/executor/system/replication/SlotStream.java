@@ -29,7 +29,7 @@ public final class SlotStream {
   private final Set<String> publications;
 
   /** The latest description of each table, by its id. */
-  private final Map<Long, Map.Entry<Shape, SentRelation>> relations = new HashMap<>();
+  private final Map<Long, SentTable> described = new HashMap<>();
 
   /** The stream of a slot that has been started. */
   public SlotStream(HeldSlot slot, ReplicationSlots slots, Set<String> publications) {
@@ -74,9 +74,9 @@ public final class SlotStream {
       if (!actions.isEmpty()) {
         rights.require(definition);
         if (definition.truncated() && actions.contains(Action.TRUNCATE)) {
-          truncated.add(relation(definition.shape(), context));
+          truncated.add(describe(definition.shape(), context).relation());
         }
-        tables.add(new TableStream(table, actions, shape -> relation(shape, context), context));
+        tables.add(new TableStream(table, actions, shape -> describe(shape, context), context));
       }
     }
     sink.begin(commit);
@@ -97,12 +97,16 @@ public final class SlotStream {
     return actions;
   }
 
-  private SentRelation relation(Shape shape, ExecutionContext context) {
-    Map.Entry<Shape, SentRelation> known = relations.get(shape.table().id());
-    if (known == null || !known.getKey().equals(shape)) {
-      known = Map.entry(shape, SentRelation.of(shape, context));
-      relations.put(shape.table().id(), known);
+  private SentTable describe(Shape shape, ExecutionContext context) {
+    SentTable known = described.get(shape.table().id());
+    if (known == null || !known.shape().equals(shape)) {
+      known =
+          new SentTable(
+              shape,
+              SentRelation.of(shape, context),
+              new RowTexts(shape.table(), shape.sentColumns(), context.textOutput()));
+      described.put(shape.table().id(), known);
     }
-    return known.getValue();
+    return known;
   }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record TableStream(
     PublicationFeed.Table source,
     Set<Action> actions,
-    Function<Shape, SentRelation> relations,
+    Function<Shape, SentTable> tables,
     ExecutionContext context) {
   /** Beyond so many removed rows, values are assumed to move between rows. */
   private static final int MAX_COMPARED_ROWS = 1 << 18;
@@ -52,8 +52,9 @@ record TableStream(
   }
 
   private void send(Shape shape, TableChanges changes, ChangeSink sink) {
-    SentRelation relation = relations.apply(shape);
-    RowTexts texts = new RowTexts(shape.table(), shape.sentColumns(), context.textOutput());
+    SentTable sent = tables.apply(shape);
+    SentRelation relation = sent.relation();
+    RowTexts texts = sent.texts();
     boolean sendsOld = shape.key().isEmpty() && !changes.added().isEmpty();
     new ChangePairs(
             this,

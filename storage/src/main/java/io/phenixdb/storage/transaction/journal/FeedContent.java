@@ -9,17 +9,16 @@ import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the tables of a commit in the {@link ChangeFeed}. Confined to one thread. */
 final class FeedContent {
   /** By their JSON, which costs more to parse than a row. */
-  private final Map<String, DataType> types = new HashMap<>();
+  private final RecentValues<DataType> types = new RecentValues<>(FeedContent::parseType);
 
   /**
    * A decoded commit.
@@ -69,14 +68,16 @@ final class FeedContent {
     ColumnVector[] columns = new ColumnVector[width];
     for (int column = 0; column < width; column++) {
       ids[column] = (int) in.getVarLong();
-      DataType type = types.computeIfAbsent(in.getString(), FeedContent::parseType);
+      DataType type = types.get(ids[column], in.getSizedBytes());
       columns[column] = ColumnCodec.read(type, rows, in);
     }
     return new ChangedRows(ids, Batch.of(rows, columns));
   }
 
-  private static DataType parseType(String json) {
+  private static DataType parseType(byte[] json) {
     return RecordJson.fromJson(
-        JsonText.read(json, "the change feed"), DataType.class, "the change feed");
+        JsonText.read(new String(json, StandardCharsets.UTF_8), "the change feed"),
+        DataType.class,
+        "the change feed");
   }
 }

@@ -9,7 +9,7 @@ import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Writes commits as the entries of a {@link ChangeFeed}. Confined to one thread at a time. */
 final class FeedWriter {
   private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
-  private static final int FIRST_BYTES = 1024;
+  private static final int FIRST_BYTES = 2048;
   private static final int MAX_TYPES = 1024;
+  private static final int HEADER_BYTES = 2 * Long.BYTES + Integer.BYTES + 1;
 
   private final JournalQueue queue;
 
-  /** The JSON of types, which costs more to write than a row. */
-  private final Map<DataType, byte[]> types = new HashMap<>();
+  /** The JSON of types. Writing it costs more than a row, and so does the hash code of a type. */
+  private final Map<DataType, byte[]> types = new IdentityHashMap<>();
 
   FeedWriter(JournalQueue queue) {
     this.queue = queue;
@@ -70,7 +71,11 @@ final class FeedWriter {
       types.clear();
     }
     return types.computeIfAbsent(
-        type, key -> JsonText.write(RecordJson.toJson(key)).getBytes(StandardCharsets.UTF_8));
+        type,
+        key ->
+            JsonText.write(RecordJson.toJson(key))
+                .replaceAll("\\n *", "")
+                .getBytes(StandardCharsets.UTF_8));
   }
 
   /** Cuts the content of a commit into entries while it is written. */
@@ -104,13 +109,13 @@ final class FeedWriter {
     }
 
     private void append(int from, int count, boolean last) {
-      ByteWriter out = new ByteWriter(count + 32);
+      ByteWriter out = new ByteWriter(count + HEADER_BYTES);
       out.putLong(logIndex);
       out.putLong(timestamp);
       out.putInt(part++);
       out.putByte(last ? 1 : 0);
       out.putBytes(content.array(), from, count);
-      queue.append(out.toByteArray());
+      queue.append(out.array().length == out.size() ? out.array() : out.toByteArray());
     }
   }
 }

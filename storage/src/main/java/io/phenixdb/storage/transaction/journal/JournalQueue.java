@@ -59,6 +59,11 @@ final class JournalQueue implements AutoCloseable {
   private final List<Path> unsealed = new ArrayList<>();
 
   private @Nullable ExcerptAppender appender;
+
+  /** The file that took the last entry, and its day. */
+  private Path dayFile;
+
+  private long fileDay = -1;
   private boolean dirty;
   private boolean broken;
 
@@ -87,6 +92,7 @@ final class JournalQueue implements AutoCloseable {
     this.encryption = files;
     this.disk = files.disk();
     this.folder = folder;
+    this.dayFile = folder;
     this.seals = seals;
     this.days = days;
     this.room = new QueueRoom(disk);
@@ -296,11 +302,14 @@ final class JournalQueue implements AutoCloseable {
     byte[] stored = encryption.sealEntry(content);
     int checksum = QueueEntries.checksum(stored, 0, encryption.isOn());
     days.beforeEntry();
-    Path file = folder.resolve(QueueDays.fileName(days.day()));
+    if (fileDay != days.day()) {
+      fileDay = days.day();
+      dayFile = folder.resolve(QueueDays.fileName(fileDay));
+    }
     try {
-      room.require(file, stored.length);
+      room.require(dayFile, stored.length);
     } catch (IOException e) {
-      throw DiskFailure.of("the journal cannot grow: " + file, e);
+      throw DiskFailure.of("the journal cannot grow: " + dayFile, e);
     }
     try (DocumentContext entry = appender().writingDocument()) {
       try {

@@ -2,28 +2,25 @@ package io.phenixdb.storage.transaction.journal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.engine.PublicationFeed.Commit;
 import io.phenixdb.storage.engine.PublicationFeed.Portion;
 import io.phenixdb.storage.engine.PublicationFeed.Table;
 import io.phenixdb.storage.engine.PublishedTable;
 import io.phenixdb.storage.transaction.journal.FeedCommit.Header;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads the changes of published tables from a {@link ChangeFeed}. Thread-safe. */
 public final class PublishedCommits {
   /** A portion ends with the commit that reaches this size. */
   private static final long PORTION_BYTES = 1 << 20;
 
-  private static final int MAX_DEFINITIONS = 4096;
-
   /** By their bytes, which cost more to decode than a commit. */
-  private final Map<ByteBuffer, PublishedTable> definitions = new ConcurrentHashMap<>();
+  private final RecentValues<PublishedTable> definitions =
+      new RecentValues<>(PublishedTableCodec::decode);
 
   /**
    * The next commits after a position.
@@ -38,14 +35,6 @@ public final class PublishedCommits {
         reading.commits,
         reading.isFull() ? reading.end : Math.max(reading.end, horizon),
         reading.isFull());
-  }
-
-  private PublishedTable definition(byte[] bytes) {
-    if (definitions.size() > MAX_DEFINITIONS) {
-      definitions.clear();
-    }
-    return definitions.computeIfAbsent(
-        ByteBuffer.wrap(bytes), _ -> PublishedTableCodec.decode(bytes));
   }
 
   private final class Reading {
@@ -71,7 +60,9 @@ public final class PublishedCommits {
       List<Table> tables = new ArrayList<>();
       for (int i = 0; i < commit.published().size(); i++) {
         if (commit.published().get(i).length > 0) {
-          tables.add(new Table(definition(commit.published().get(i)), commit.tables().get(i)));
+          EventJournal.TableChanges changes = commit.tables().get(i);
+          tables.add(
+              new Table(definitions.get(changes.tableId(), commit.published().get(i)), changes));
         }
       }
       if (!tables.isEmpty()) {
