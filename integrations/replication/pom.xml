@@ -15,6 +15,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.debezium</groupId><artifactId>debezium-api</artifactId><version>${debezium.version}</version><scope>test</scope></dependency>

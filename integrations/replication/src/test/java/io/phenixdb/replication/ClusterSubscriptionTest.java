@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A subscription of PostgreSQL 18 follows a cluster whose leader is killed. */
 @Tag("long")
-class FailoverTest {
+class ClusterSubscriptionTest {
   @TempDir Path folder;
 
   private ServerProcess node(int id, String peers) throws IOException {
