@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.integrations.testing.TestPostgres;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import io.phenixdb.storage.engine.TwoPhaseCommit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,8 @@ class CatalogComparisonTest {
     assumeTrue(TestPostgres.isInstalled(), "PostgreSQL is not installed");
     Differences differences = new Differences();
     Reference reference;
-    try (TestPostgres postgres = TestPostgres.start();
+    try (TestPostgres postgres =
+            TestPostgres.startWith("max_prepared_transactions=" + TwoPhaseCommit.MAX_PREPARED);
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         PhenixServer server =
             PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0))) {

@@ -102,10 +102,20 @@ public final class TestPostgres implements AutoCloseable {
 
   /** As {@link #start()}, with the programs of a directory. */
   public static TestPostgres start(Path bin) throws IOException, InterruptedException {
+    return start(bin, "");
+  }
+
+  /** As {@link #start()}, with one setting changed: {@code name=value}. */
+  public static TestPostgres startWith(String setting) throws IOException, InterruptedException {
+    return start(defaultBin(), " -c " + setting);
+  }
+
+  private static TestPostgres start(Path bin, String more)
+      throws IOException, InterruptedException {
     return start(
         bin,
         List.of("--encoding=UTF8", "--locale=C"),
-        "-c wal_level=logical -c fsync=off -c max_prepared_transactions=100");
+        "-c wal_level=logical -c fsync=off -c max_prepared_transactions=100" + more);
   }
 
   private static TestPostgres start(Path bin, List<String> initialization, String settings)
