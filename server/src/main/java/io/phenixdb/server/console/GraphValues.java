@@ -1,9 +1,10 @@
 package io.phenixdb.server.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.phenixdb.executor.file.json.ExactJson;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
@@ -13,7 +14,10 @@ import java.util.stream.IntStream;
  * (:person {name: 'Ann'})-[:knows]->(:person {name: 'Bob'})}. Stateless.
  */
 final class GraphValues {
-  private static final ObjectMapper JSON = new ObjectMapper().registerModule(ExactJson.module());
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
   private static final int VERTEX_MEMBERS = 4;
   private static final int EDGE_MEMBERS = 6;
 
