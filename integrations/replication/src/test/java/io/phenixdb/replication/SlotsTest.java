@@ -283,6 +283,30 @@ class SlotsTest {
   }
 
   @Test
+  void aDumpRestoresPublicationsAndIdentitiesButNoSlots() throws Exception {
+    db.run(
+        "CREATE SCHEMA old",
+        "CREATE TABLE old.u (code INT NOT NULL)",
+        "CREATE UNIQUE INDEX \"By code\" ON old.u (code)",
+        "ALTER TABLE old.u REPLICA IDENTITY USING INDEX \"By code\"",
+        "ALTER TABLE t REPLICA IDENTITY FULL",
+        "CREATE PUBLICATION \"Some\" FOR TABLE old.u WITH (publish = 'insert')",
+        "ALTER SCHEMA old RENAME TO other");
+    try (LocalServer copy = LocalServer.start(folder.resolve("copy"), true)) {
+      Endpoint restored = copy.endpoint();
+      restored.run(
+          db.rows(
+                  "SELECT statement FROM sys.dump WHERE statement IS NOT NULL AND rows_query IS NULL ORDER BY step")
+              .toArray(String[]::new));
+      assertEquals(
+          List.of("Some|f|u|i", "p|t|t|f", "p|t|u|i"),
+          restored.rows(
+              "SELECT pubname, pubdelete, relname, relreplident FROM pg_publication JOIN pg_publication_tables USING (pubname) JOIN pg_class ON relname = tablename ORDER BY 1, 3"));
+      assertEquals(List.of(), restored.rows(STATUS));
+    }
+  }
+
+  @Test
   void erasureWaitsForASlotAndEndsATemporaryOne() throws Exception {
     try (Connection temporary = db.connectForReplication();
         Connection connection = db.connect();
