@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,8 +203,9 @@ final class Notes {
       for (int i = 0; i < values.length; i++) {
         statement.setObject(i + 1, values[i]);
       }
-      return reading.<@Nullable String>query(
-          statement, row -> row.next() ? row.getString(1) : null);
+      return reading
+          .query(statement, row -> Optional.ofNullable(row.next() ? row.getString(1) : null))
+          .orElse(null);
     }
   }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,8 +76,7 @@ final class Reading {
   }
 
   /** Reads the rows of a statement, which meanwhile has the time limit and can be cancelled. */
-  <T extends @Nullable Object> T query(PreparedStatement statement, RowReader<T> reader)
-      throws SQLException {
+  <T> T query(PreparedStatement statement, RowReader<T> reader) throws SQLException {
     statement.setQueryTimeout(timeoutSeconds);
     running.put(Thread.currentThread(), statement);
     try (ResultSet rows = statement.executeQuery()) {
@@ -89,7 +87,7 @@ final class Reading {
   }
 
   /** Makes a value of some rows. */
-  interface RowReader<T extends @Nullable Object> {
+  interface RowReader<T> {
     T read(ResultSet rows) throws SQLException;
   }
 }
