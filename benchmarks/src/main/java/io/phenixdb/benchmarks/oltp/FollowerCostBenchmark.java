@@ -35,7 +35,7 @@ public final class FollowerCostBenchmark implements Benchmark {
   private static final int CLIENTS = 4;
   private static final int ROWS_PER_CLIENT = 25_000;
   private static final Duration TURN = Duration.ofSeconds(1);
-  private static final int WARM_UPS = 15;
+  private static final int WARM_UPS = 25;
   private static final int ROUNDS = 21;
 
   @Override
@@ -48,23 +48,30 @@ public final class FollowerCostBenchmark implements Benchmark {
     List<Measurement> measurements = new ArrayList<>();
     try (Side plain = new Side(bench, false);
         Side followed = new Side(bench, true)) {
-      measurements.addAll(compare(bench, plain, followed, 1));
-      measurements.addAll(compare(bench, plain, followed, 10));
+      int single = warmUp(bench, plain, followed, 1);
+      int several = warmUp(bench, plain, followed, 10);
+      measurements.addAll(compare(bench, plain, followed, single, 1));
+      measurements.addAll(compare(bench, plain, followed, several, 10));
     }
     return measurements;
   }
 
-  private static List<Measurement> compare(Workbench bench, Side plain, Side followed, int updates)
+  /** Lets both servers compile their code, and returns a client's commits in a turn. */
+  private static int warmUp(Workbench bench, Side plain, Side followed, int updates)
       throws Exception {
-    boolean quick = bench.scale().isQuick();
     int commits = 20;
-    for (int i = 0; !quick && i < WARM_UPS; i++) {
+    for (int i = 0; !bench.scale().isQuick() && i < WARM_UPS; i++) {
       commits = (int) Math.max(1, commits * TURN.toNanos() / plain.turn(commits, updates).nanos());
       var _ = followed.turn(commits, updates);
     }
+    return commits;
+  }
+
+  private static List<Measurement> compare(
+      Workbench bench, Side plain, Side followed, int commits, int updates) throws Exception {
     List<Turn> without = new ArrayList<>();
     List<Turn> with = new ArrayList<>();
-    int rounds = quick ? 2 : ROUNDS;
+    int rounds = bench.scale().isQuick() ? 2 : ROUNDS;
     for (int i = 0; i < 2 * rounds; i++) {
       if (i % 4 == 0 || i % 4 == 3) {
         without.add(plain.turn(commits, updates));
