@@ -6,9 +6,14 @@ import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import io.phenixdb.storage.transaction.journal.LazyBatches;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pairs the rows that one commit has removed from a table and added to it by a key. Unless both
- * sides have the same keys in the same order, this is a sort-merge join, which spills.
+ * sides have the same keys in the same order or few rows, this is a sort-merge join, which spills.
  *
  * @param operator what the temporary files are counted for
  * @param key the ordinals of the key's columns; empty to pair no rows
@@ -30,6 +35,9 @@ public record ChangePairs(
     ExecutionContext context) {
   /** Keys are only compared, so their texts do not depend on the session. */
   private static final TextOutput KEY_OUTPUT = TextOutput.postgres(ZoneOffset.UTC);
+
+  /** Up to so many rows are paired in memory, because setting up two sorts would cost more. */
+  private static final int FEW_ROWS = 128;
 
   /** The ordinals of a table's primary key, or none. */
   public static List<Integer> primaryKey(TableDefinition table) {
@@ -68,6 +76,10 @@ public record ChangePairs(
     } else if (haveSameKeys(removed.iterator(), added.iterator())) {
       Iterator<ChangedRow> old = removed.iterator();
       added.forEach(row -> consumer.accept(new Change(Kind.UPDATE, row, before.apply(old.next()))));
+    } else if (LazyBatches.countRows(changes.removed()) + LazyBatches.countRows(changes.added())
+        <= FEW_ROWS) {
+      Iterator<Entry> paired = joinFew(removed, added).iterator();
+      emit(removed, added, () -> paired.hasNext() ? paired.next() : null, consumer);
     } else {
       try (PairingSorter paired = PairingSorter.byPosition(operator, context)) {
         join(removed, added, paired);
@@ -87,6 +99,25 @@ public record ChangePairs(
       }
     }
     return left.hasNext() == right.hasNext();
+  }
+
+  /** Returns what {@link #join} would add to its sorter, in the order of the positions. */
+  private List<Entry> joinFew(Iterable<ChangedRow> removed, Iterable<ChangedRow> added) {
+    Map<String, Entry> unpaired = new HashMap<>();
+    long position = 0;
+    for (ChangedRow row : removed) {
+      unpaired.putIfAbsent(keyText(row, table, key), new Entry("", position++, before.apply(row)));
+    }
+    List<Entry> paired = new ArrayList<>();
+    for (ChangedRow row : added) {
+      if (unpaired.remove(keyText(row, table, key)) instanceof Entry old) {
+        paired.add(old);
+        paired.add(new Entry("", position, old.before()));
+      }
+      position++;
+    }
+    paired.sort(Comparator.comparingLong(Entry::position));
+    return paired;
   }
 
   /** Adds the positions of both rows of each update to a sorter. */

@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one START_REPLICATION: it sends commits and reads the client's status updates. */
 final class StreamSender {
-  /** Commits gather for this long, so that a busy database is read in portions. */
+  /** How often an idle stream looks for commits. */
   private static final int PAUSE_MILLIS = 50;
+
+  /** After a portion, commits gather for this long, because each portion has a fixed cost. */
+  private static final int BUSY_PAUSE_MILLIS = 200;
 
   private static final long STORE_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -45,10 +48,12 @@ final class StreamSender {
   /** Returns when the client has ended the stream. */
   void run(Workspace workspace) throws IOException {
     client.out().begin('W').int8(0).int16(0).end();
+    boolean busy;
     do {
       client.requireNotCancelled();
       more = false;
-      if (slot.isBehind()) {
+      busy = slot.isBehind();
+      if (busy) {
         workspace.run(context -> more = stream.send(context, output));
       }
       long now = System.nanoTime();
@@ -64,7 +69,7 @@ final class StreamSender {
         storedNanos = now;
         slot.storePosition();
       }
-    } while (receive(more ? 0 : PAUSE_MILLIS));
+    } while (receive(more ? 0 : busy ? BUSY_PAUSE_MILLIS : PAUSE_MILLIS));
     client.out().begin('c').end();
   }
 
