@@ -137,7 +137,9 @@ final class FlatColumn {
       for (int i = 0; i < count; i++) {
         if (numbers.contains(values[i])) {
           values[i] = numbers.convert(values[i]);
-        } else if (!NullBits.isNull(nulls, i)) {
+        } else if (NullBits.isNull(nulls, i)) {
+          values[i] = 0;
+        } else {
           values[i] =
               (Long) Objects.requireNonNull(field.convert(stored(reader, from + i), row + i));
         }
