@@ -22,7 +22,7 @@ enum StatementKind {
               + " schema, database, sequence, type, domain, collation, tier, property graph, user,"
               + " role, policy, token, function, procedure, routine, aggregate, trigger, server,"
               + " foreign table, foreign data wrapper, operator class, extension, language,"
-              + " statistics, default privileges, group")),
+              + " statistics, default privileges, group, publication")),
 
   /** Statements that give no value to a column. */
   COMMAND(

@@ -149,6 +149,9 @@ class EncryptedStatementKindsTest {
       ALTER DATABASE DROP NODE 'a'
       ALTER DATABASE SET audit = on
       ADVANCE CONSUMER 'c' ON payee TO 1
+      CREATE PUBLICATION p FOR TABLE payee
+      ALTER PUBLICATION p ADD TABLE note
+      COMMIT PREPARED 'id'
       """;
 
   private static final String REFUSED =
@@ -159,6 +162,7 @@ class EncryptedStatementKindsTest {
       INSERT HISTORY INTO payee SELECT * FROM (VALUES (1, 'secret', now(), now())) v
       INSERT HISTORY INTO payee TABLE earlier UNION VALUES (1, 'secret', now(), now())
       COPY payee FROM 'file'
+      PREPARE TRANSACTION 'id'
       CALL pay('secret')
       DO $$ BEGIN PERFORM 1; END $$
       TRAVERSE g FROM 'secret' DEPTH 1
