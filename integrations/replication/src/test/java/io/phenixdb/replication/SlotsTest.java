@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -139,6 +141,38 @@ class SlotsTest {
       assertEquals("42704", db.refusal(use));
     }
     assertEquals(List.of("INSERT t N(2|after)"), changes(db, 0));
+  }
+
+  /** A stream that keeps up takes commits from memory, and any other reads them from the files. */
+  @Test
+  void streamsThatKeepUpGetWhatALaterOneReads() throws Exception {
+    long seed = Long.getLong("phenix.test.seed", 113);
+    Random random = new Random(seed);
+    db.run(CREATE.replace("'s'", "'first'"), CREATE.replace("'s'", "'second'"));
+    List<String> first = new ArrayList<>();
+    List<String> second = new ArrayList<>();
+    try (SlotClient one = new SlotClient(db, "first", 0, "p");
+        SlotClient other = new SlotClient(db, "second", 0, "p")) {
+      for (int id = 0; id < 120; id++) {
+        db.run(
+            switch (random.nextInt(12)) {
+              case 0 -> "INSERT INTO t (id, v) VALUES (%s, repeat('x', 1100000))".formatted(id);
+              case 1 -> "CHECKPOINT";
+              case 2 -> "ALTER TABLE t ADD c%s INT DEFAULT 7".formatted(id);
+              case 3 -> "DELETE FROM t WHERE id %% 5 = %s".formatted(id % 5);
+              case 4, 5, 6 -> "UPDATE t SET v = 'v%s' WHERE id %% 3 = %s".formatted(id, id % 3);
+              default -> "INSERT INTO t (id, v) VALUES (%s, NULL)".formatted(id);
+            });
+        if (random.nextInt(4) == 0) {
+          first.addAll(one.changes());
+          second.addAll(other.changes());
+        }
+      }
+      first.addAll(one.changes());
+      second.addAll(other.changes());
+    }
+    List<String> later = changes(db, 0);
+    assertTrue(later.size() > 100 && later.equals(first) && later.equals(second), "seed " + seed);
   }
 
   @Test

@@ -58,6 +58,7 @@ public final class ChangeFeed extends Journal {
 
   private final ErasedChanges erased;
   private final FeedWriter writer;
+  private final RecentCommits recent = new RecentCommits();
 
   private long lastLogIndex;
   private long lastTimestamp;
@@ -150,7 +151,10 @@ public final class ChangeFeed extends Journal {
     if (logIndex <= lastLogIndex) {
       return;
     }
-    writer.write(logIndex, timestamp, tables, previous);
+    FeedContent.Decoded written = writer.write(logIndex, timestamp, tables, previous);
+    if (recent.isKeeping() && (written == null || !written.published().isEmpty())) {
+      recent.add(new Header(logIndex, timestamp, 0, true), written);
+    }
     lastLogIndex = logIndex;
     lastTimestamp = Math.max(lastTimestamp, timestamp);
   }
@@ -352,6 +356,11 @@ public final class ChangeFeed extends Journal {
         });
   }
 
+  /** See {@link RecentCommits#takeAfter}. */
+  synchronized @Nullable List<RecentCommits.Entry> takeRecent(long position) {
+    return recent.takeAfter(position, lastTimestamp);
+  }
+
   /** Gives the commits of a request to a consumer, with the changes of all tables. */
   void scan(
       FeedRequest request,
@@ -418,6 +427,7 @@ public final class ChangeFeed extends Journal {
   public synchronized void retain(long nowMillis, long keepMillis, long maxBytes)
       throws IOException {
     completeAfter = null;
+    recent.stop(); // Their stream may have ended.
     queue.retain(nowMillis, keepMillis, maxBytes);
   }
 }

@@ -5,9 +5,11 @@ import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.codec.ColumnCodec;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
+import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -30,27 +32,37 @@ final class FeedWriter {
     this.queue = queue;
   }
 
-  /** Appends the entries of a commit. */
-  void write(long logIndex, long timestamp, List<FedTable> tables, @Nullable Long previous) {
+  /** Appends the entries of a commit. If it is one entry, returns what a reader would decode. */
+  FeedContent.@Nullable Decoded write(
+      long logIndex, long timestamp, List<FedTable> tables, @Nullable Long previous) {
+    List<TableChanges> written = new ArrayList<>(tables.size());
+    List<byte[]> definitions = new ArrayList<>(tables.size());
     Parts parts = new Parts(logIndex, timestamp);
     parts.content.putVarLong(tables.size());
     boolean published = false;
     for (FedTable table : tables) {
       parts.content.putVarLong(table.tableId());
-      write(table.removed(), parts);
-      write(table.added(), parts);
+      List<ChangedRows> removed = write(table.removed(), parts);
+      written.add(new TableChanges(table.tableId(), removed, write(table.added(), parts)));
+      definitions.add(table.published());
       published |= table.published().length > 0;
     }
     if (previous != null) {
       parts.content.putLong(previous);
     }
     if (published) {
-      tables.forEach(table -> parts.content.putSizedBytes(table.published()));
+      definitions.forEach(parts.content::putSizedBytes);
     }
     parts.end();
+    return parts.part > 1
+        ? null
+        : new FeedContent.Decoded(
+            written, previous, published ? definitions : List.of(), parts.content.size());
   }
 
-  private void write(FedTable.Batches batches, Parts parts) {
+  /** Returns the batches that are in the first entry. All of them may not fit into memory. */
+  private List<ChangedRows> write(FedTable.Batches batches, Parts parts) {
+    List<ChangedRows> first = new ArrayList<>(1);
     ByteWriter out = parts.content;
     out.putVarLong(batches.count());
     for (ChangedRows batch : batches.rows()) {
@@ -63,7 +75,11 @@ final class FeedWriter {
         ColumnCodec.write(column, out);
       }
       parts.flush();
+      if (parts.part == 0) {
+        first.add(batch);
+      }
     }
+    return first;
   }
 
   private byte[] json(DataType type) {

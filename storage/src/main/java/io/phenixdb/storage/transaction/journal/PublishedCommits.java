@@ -29,6 +29,10 @@ public final class PublishedCommits {
    */
   public Portion after(ChangeFeed feed, long position, long horizon) {
     Reading reading = new Reading(position);
+    if (feed.takeRecent(position) instanceof List<RecentCommits.Entry> recent) {
+      recent.forEach(entry -> reading.add(entry.header(), entry.commit()));
+      return new Portion(reading.commits, Math.max(reading.end, horizon), false);
+    }
     feed.scan(
         new FeedRequest(Set.of(), 0, 0, false, reading::isFull), position + 1, true, reading::add);
     return new Portion(
