@@ -196,6 +196,10 @@ public final class LocalityBenchmark implements Benchmark {
         LockSupport.parkNanos(POLL_NANOS);
       }
       statement.execute("ALTER TABLE doc SET TIER COLD");
+      while (number(connection, "SELECT count(*) FROM sys.vector_indexes WHERE state = 'ready'")
+          == 0) {
+        LockSupport.parkNanos(POLL_NANOS);
+      }
       bytes = number(connection, "SELECT sum(bytes) FROM sys.tiers WHERE table_name = 'doc'");
     }
     return new Layout(search(directory, queries, cacheBytes), bytes);

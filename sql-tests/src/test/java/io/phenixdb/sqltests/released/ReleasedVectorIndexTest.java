@@ -22,6 +22,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Index files in version 1, from {@code released/vectors-7e9813f1.sql}. Releases 835ff1d5 and
- * 0cf23f79 wrote them with the same code.
+ * 0cf23f79 wrote them with the same code. Version 2 is that of fa9bea57 and a6149935.
  */
 @Tag("long")
 @Tag("required")
@@ -42,7 +43,7 @@ class ReleasedVectorIndexTest {
   void theirStructuresAreUsedAndSavedInTheCurrentVersion() throws Exception {
     Path database = ReleasedDataTest.unzipped("vectors-7e9813f1.zip", folder).resolve("database");
     for (int opening = 0; opening < 2; opening++) {
-      assertEquals(4 * opening, filesInVersion2(database));
+      assertEquals(4 * opening, filesInCurrentVersion(database));
       assertRestored(database);
     }
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + database);
@@ -54,14 +55,31 @@ class ReleasedVectorIndexTest {
     }
   }
 
+  /** Without background work, only a restored index is calibrated or has its graph. */
+  @Test
+  void theStructuresOfVersion2AreUsed() throws Exception {
+    Path database = ReleasedDataTest.unzipped("plain-fa9bea57.zip", folder).resolve("database");
+    try (StorageEngine engine = openWithoutBackground(database)) {
+      assertEquals(
+          List.of("ready", "ready"),
+          ((CatalogVersion) engine.catalog())
+              .vectorIndexes().values().stream()
+                  .map(index -> engine.derivedIndex(index.id()).state())
+                  .toList());
+    }
+  }
+
+  private static StorageEngine openWithoutBackground(Path database) {
+    return DatabaseFiles.open(
+        new StorageOptions(
+            database, false, Durability.OFF, 10, 1024, null, false, Clock.systemUTC()));
+  }
+
   /**
    * Without background work, only a restored index has a graph, or a tree without the newest row.
    */
   private static void assertRestored(Path database) {
-    StorageOptions options =
-        new StorageOptions(
-            database, false, Durability.OFF, 10, 1024, null, false, Clock.systemUTC());
-    try (StorageEngine engine = DatabaseFiles.open(options);
+    try (StorageEngine engine = openWithoutBackground(database);
         Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, true)) {
       for (VectorIndexDefinition index :
           ((CatalogVersion) transaction.catalog()).vectorIndexes().values()) {
@@ -88,11 +106,11 @@ class ReleasedVectorIndexTest {
     }
   }
 
-  private static int filesInVersion2(Path database) throws IOException {
+  private static int filesInCurrentVersion(Path database) throws IOException {
     int count = 0;
     try (Stream<Path> files = Files.walk(database.resolve("indexes"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        count += Files.readString(file, StandardCharsets.ISO_8859_1).contains("vectors 2 ") ? 1 : 0;
+        count += Files.readString(file, StandardCharsets.ISO_8859_1).contains("vectors 3 ") ? 1 : 0;
       }
     }
     return count;

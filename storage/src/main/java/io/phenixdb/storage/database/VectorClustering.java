@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Rewrites the HOT and WARM segments of a table so that rows with near vectors share blocks. Rows
- * keep their ids. The blocks are as large as those of the COLD tier on average, and later rewrites
- * keep them. Checkpoints run between two groups of segments.
+ * keep their ids. The blocks have a quarter of the size of those of the COLD tier, and later
+ * rewrites keep them. Checkpoints run between two groups of segments.
  */
 record VectorClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore store) {
   /** A group is read in random order, so it should stay in the page cache. */

@@ -151,6 +151,16 @@ public final class ColumnVectors implements TableVectors {
         : null;
   }
 
+  /** The sum of the ids of the COLD segments, because a new segment has a new id. */
+  @Override
+  public long coldVersion() {
+    return store.contents().segments().stream()
+        .map(SegmentPlace::segment)
+        .filter(segment -> segment.tier() == Tier.COLD)
+        .mapToLong(segment -> segment.id() + 1)
+        .sum();
+  }
+
   private boolean needsFetch(RowBlock block) {
     return block.tier() == Tier.COLD && !block.isResident(column.ids());
   }

@@ -50,12 +50,18 @@ record CodeSpace(float[] mean, float[] flips, @Nullable Subspace subspace) {
                   .forEach(i -> space.project(store, slots[i], images[i], 0));
               return space.mean(store, slots, 0, slots.length);
             });
-    float[] flips = new float[2 * Integer.highestOneBit(length)];
+    CodeSpace whole = around(mean, random);
+    Arrays.stream(images).forEach(whole::rotate);
+    return new CodeSpace(mean, whole.flips, Subspace.of(images));
+  }
+
+  /** A space whose codes cover the whole image. */
+  static CodeSpace around(float[] mean, SplittableRandom random) {
+    float[] flips = new float[2 * Integer.highestOneBit(lengthFor(mean.length))];
     for (int i = 0; i < flips.length; i++) {
       flips[i] = random.nextBoolean() ? 1 : -1;
     }
-    Arrays.stream(images).forEach(new CodeSpace(mean, flips, null)::rotate);
-    return new CodeSpace(mean, flips, Subspace.of(images));
+    return new CodeSpace(mean, flips, null);
   }
 
   static int lengthFor(int dimension) {

@@ -6,10 +6,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/** The memory that the proximity graphs of a database may take together. Thread-safe. */
+/**
+ * The memory that the proximity graphs and {@link ColdCodes} of a database may take together.
+ * Thread-safe.
+ */
 public final class GraphBudget {
   private final LongPredicate fits;
-  private final Map<ProximityIndex, Long> reserved = new HashMap<>();
+  private final Map<Object, Long> reserved = new HashMap<>();
   private long reservedBytes;
 
   /** A budget of this many bytes. */
@@ -30,12 +33,12 @@ public final class GraphBudget {
   }
 
   /** Whether a graph may have this size, given the reservations of the others. */
-  synchronized boolean allows(ProximityIndex owner, long bytes) {
+  synchronized boolean allows(Object owner, long bytes) {
     return fits.test(reservedBytes - reserved.getOrDefault(owner, 0L) + bytes);
   }
 
   /** Replaces the reservation of a graph; 0 releases it. */
-  synchronized void reserve(ProximityIndex owner, long bytes) {
+  synchronized void reserve(Object owner, long bytes) {
     Long before = bytes == 0 ? reserved.remove(owner) : reserved.put(owner, bytes);
     reservedBytes += bytes - (before == null ? 0 : before);
   }

@@ -3,8 +3,9 @@
  * estimates from four-bit codes, and ranks only the best candidates exactly.
  *
  * <p>{@link io.phenixdb.storage.index.proximity.ProximityIndex} is the entry point. The graph is
- * derived from a {@code VectorStore} and is saved with its index. Uses {@code vector} and {@code
- * kernel}.
+ * derived from a {@code VectorStore} and is saved with its index. {@link
+ * io.phenixdb.storage.index.proximity.ColdCodes} keeps the same kind of codes for COLD rows. Uses
+ * {@code vector} and {@code kernel}.
  *
  * <p>Sources: Subramanya et al., DiskANN (NeurIPS 2019), for the single-level graph and its
  * pruning; Gao et al., extended RaBitQ (SIGMOD 2025), for the estimator; Gou et al., SymphonyQG

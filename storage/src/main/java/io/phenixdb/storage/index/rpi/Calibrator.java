@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.proximity.ColdCodes;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.HeldBackQueries;
 import io.phenixdb.storage.index.vector.SearchGoal;
@@ -27,6 +28,7 @@ final class Calibrator {
   private static final int FIRST_SLACK_FOR_99 = 1;
 
   private final VectorStore store;
+  private final ColdCodes coldCodes;
   private final TreeState state;
   private final Distance distance;
   private final int[] recentSlots;
@@ -38,11 +40,12 @@ final class Calibrator {
    * @param recentSlots slots of vectors inserted since the tree was built; if there are any, the
    *     targets are met for these as well as for all, since data may drift
    */
-  Calibrator(VectorStore store, TreeState state, Distance distance, int[] recentSlots) {
+  Calibrator(VectorStore store, ColdCodes coldCodes, TreeState state, int[] recentSlots) {
     this.store = store;
     this.recentSlots = recentSlots;
     this.state = state;
-    this.distance = distance;
+    this.coldCodes = coldCodes;
+    this.distance = state.space().distance();
     int count = 1;
     for (double accepted = store.size() / (double) HeldBackQueries.POINT_FACTOR;
         count < Calibration.MAX_POINTS && accepted >= MIN_ACCEPTED;
@@ -148,7 +151,7 @@ final class Calibrator {
   }
 
   private HeldBackQueries.Search search(SearchEffort effort) {
-    TreeSearch search = new TreeSearch(store, state.space(), state.codec());
+    TreeSearch search = new TreeSearch(store, coldCodes, state);
     return (query, filter, rows) -> {
       search.start(query.ranking());
       SearchGoal goal = SearchGoal.of(query.ranking(), filter, rows);

@@ -1,11 +1,13 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.proximity.ColdCodes;
 import io.phenixdb.storage.index.vector.NearestRows;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The candidates of one search that are in the COLD tier, where ranking a row costs a whole block.
@@ -13,6 +15,7 @@ import java.util.Map;
  * thread.
  *
  * <ol>
+ *   <li>The tree's estimate of a row is refined by its {@link ColdCodes code}, if it has one.
  *   <li>An estimate and its standard error give the probability that a row is within the bound.
  *   <li>The sum over the rows that the slack does not rule out is what a block is expected to hold.
  *   <li>A round reads the best blocks, and ranks all their candidates, also the unlikely ones.
@@ -49,6 +52,7 @@ final class ColdCandidates {
   private final NearestRows guessed;
 
   private final float slack;
+  private final ColdCodes.@Nullable Estimates finer;
 
   /** What the rounds have expected and found; each round halves the earlier figures. */
   private double expectedLately;
@@ -68,6 +72,17 @@ final class ColdCandidates {
       double margin = (bound - estimate) / error;
       return Double.isNaN(margin) ? Double.POSITIVE_INFINITY : margin;
     }
+
+    /** Weighs two independent estimates by the inverses of their variances. */
+    private Candidate refinedBy(ColdCodes.Estimates finer) {
+      float other = finer.squaredDistance(rowId);
+      double otherError = finer.error(Math.max(other, error));
+      double weight = (double) error * error / ((double) error * error + otherError * otherError);
+      float combined = (float) (estimate + weight * (other - estimate));
+      return Float.isFinite(combined) && weight > 0 && weight < 1
+          ? new Candidate(rowId, slot, place, combined, (float) (otherError * Math.sqrt(weight)))
+          : this;
+    }
   }
 
   private static final class Block {
@@ -76,13 +91,15 @@ final class ColdCandidates {
   }
 
   /** For a search of k rows with a {@link SearchEffort#slack}. */
-  ColdCandidates(int k, float slack) {
+  ColdCandidates(int k, float slack, ColdCodes.@Nullable Estimates finer) {
+    this.finer = finer;
     this.slack = slack;
     this.guessed = new NearestRows(k);
   }
 
   /** Adds a row of a block, and returns whether it is among the k that look nearest. */
-  boolean add(Object block, Candidate candidate) {
+  boolean add(Object block, Candidate coarse) {
+    Candidate candidate = finer == null ? coarse : coarse.refinedBy(finer);
     byIdentity
         .computeIfAbsent(
             block,

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.index.proximity.ColdCodes;
 import io.phenixdb.storage.index.proximity.ProximityIndex;
 import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.BatchFilter;
@@ -47,6 +48,7 @@ import org.slf4j.LoggerFactory;
  *       without blocking others.
  *   <li>{@code maintain} also recalibrates after a tenth of the vectors has changed.
  *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a proximity graph.
+ *   <li>Rows that have become COLD get {@link ColdCodes}.
  * </ol>
  *
  * <p>{@link #save} writes a version of the tree, {@link #restore} puts rows where it had them.
@@ -80,6 +82,7 @@ public final class RpiIndex implements VectorIndex {
   private final WideningSearch searching;
   private final FilteredTrees filtered = new FilteredTrees();
   private final ProximityIndex graph;
+  private final ColdCodes coldCodes;
 
   private TreeEditor editor;
 
@@ -126,7 +129,8 @@ public final class RpiIndex implements VectorIndex {
     this.method = method;
     this.store = new VectorStore(dimension, accelerators);
     this.upkeep = new IndexUpkeep(store, this::removeNow);
-    this.searching = new WideningSearch(store);
+    this.coldCodes = new ColdCodes(store, method.graph().budget());
+    this.searching = new WideningSearch(store, coldCodes);
     this.graph = new ProximityIndex(store, distance, method.graph());
     IndexSpace space = new IndexSpace(distance, dimension, 1);
     VectorCodec codec = new SignCodec(space.dimension(), new float[space.dimension()]);
@@ -173,7 +177,7 @@ public final class RpiIndex implements VectorIndex {
   @Override
   public long memoryBytes() {
     long tree = treeBytes + state.fresh().memoryBytes() + filtered.memoryBytes();
-    return store.memoryBytes() + tree + graph.memoryBytes();
+    return store.memoryBytes() + tree + graph.memoryBytes() + coldCodes.memoryBytes();
   }
 
   @Override
@@ -186,7 +190,7 @@ public final class RpiIndex implements VectorIndex {
   }
 
   private GraphPolicy graphPolicy() {
-    return new GraphPolicy(graph, state, calibration, size());
+    return new GraphPolicy(graph, coldCodes, state, calibration, size());
   }
 
   @Override
@@ -335,7 +339,7 @@ public final class RpiIndex implements VectorIndex {
         remembered * 50 < store.size()
             ? new int[0]
             : Arrays.copyOf(recentSlots, (int) Math.min(remembered, RECENT_SLOTS));
-    return new Calibrator(store, state, distance, recent);
+    return new Calibrator(store, coldCodes, state, recent);
   }
 
   /** While the tree is busy the removal is noted, and made up for when its lock is taken. */
@@ -346,6 +350,7 @@ public final class RpiIndex implements VectorIndex {
 
   private void removeNow(long rowId, int slot) {
     graph.removed(rowId);
+    coldCodes.removed(rowId);
     boolean inTree = editor.holds(slot);
     if (inTree) {
       editor.remove(slot);
@@ -466,6 +471,7 @@ public final class RpiIndex implements VectorIndex {
     boolean repairing = damaged;
     if (repairing) {
       graph.drop();
+      coldCodes.drop();
     }
     int[] slots = editor.slots();
     long insertedBefore = insertedSinceBuild;
@@ -540,8 +546,7 @@ public final class RpiIndex implements VectorIndex {
   }
 
   private @Nullable VectorMatches search(SearchGoal goal, SearchTarget target) {
-    VectorMatches found =
-        graph.nearest(goal, target, k -> graphPolicy().treeCodes(target.accuracyPercent(), k));
+    VectorMatches found = graphPolicy().nearest(goal, target);
     if (found != null
         || (goal.filter() instanceof RowSubset subset && subset.size() <= RowSubset.FEW)) {
       return found;
@@ -568,7 +573,7 @@ public final class RpiIndex implements VectorIndex {
 
   @Override
   public long structureChanges() {
-    return upkeep.allChanges() + graph.changes();
+    return upkeep.allChanges() + graph.changes() + coldCodes.changes();
   }
 
   @Override
@@ -584,10 +589,17 @@ public final class RpiIndex implements VectorIndex {
     out.observePages(() -> remapped.set(true), () -> damaged = true);
     SavedTree.write(out, saved, calibration, built, inserted);
     graph.save(out);
+    coldCodes.save(out);
   }
 
   @Override
   public void restore(StructureReader in, Runnable rows) {
+    restoreVersion2(in, rows);
+    coldCodes.restore(in, distance);
+  }
+
+  @Override
+  public void restoreVersion2(StructureReader in, Runnable rows) {
     in.mapPages(() -> damaged = true);
     load(() -> {
       rows.run();
@@ -647,6 +659,7 @@ public final class RpiIndex implements VectorIndex {
   public void close() {
     store.accelerator().close();
     graph.drop();
+    coldCodes.drop();
     filtered.clear();
     searching.clear();
   }

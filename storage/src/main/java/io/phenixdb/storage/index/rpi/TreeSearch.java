@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.proximity.ColdCodes;
 import io.phenixdb.storage.index.rpi.ColdCandidates.Candidate;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.FreshSlots;
@@ -58,6 +59,7 @@ final class TreeSearch {
   }
 
   private final VectorStore store;
+  private final ColdCodes coldCodes;
   private final LeafRouting routing;
   private final float[] image;
   private final CodeQuery query;
@@ -88,9 +90,12 @@ final class TreeSearch {
   private long accepted;
   private long rejected;
 
-  TreeSearch(VectorStore store, IndexSpace space, VectorCodec codec) {
+  /** For the versions of a tree that have the space and the codec of one. */
+  TreeSearch(VectorStore store, ColdCodes coldCodes, TreeState state) {
+    VectorCodec codec = state.codec();
     this.store = store;
-    this.space = space;
+    this.coldCodes = coldCodes;
+    this.space = state.space();
     this.routing = new LeafRouting(space.dimension());
     this.ranker = new RowRanker(store);
     this.image = new float[space.dimension()];
@@ -144,7 +149,8 @@ final class TreeSearch {
     useful = 0;
     cold =
         goal.asked() == null && store.vectors().access() == TableVectors.Access.BLOCKS
-            ? new ColdCandidates(goal.nearest().limit(), effort.slack())
+            ? new ColdCandidates(
+                goal.nearest().limit(), effort.slack(), coldCodes.estimates(goal.ranking(), space))
             : null;
     if (goal.asked() == null) {
       offerFresh(state.fresh(), goal);

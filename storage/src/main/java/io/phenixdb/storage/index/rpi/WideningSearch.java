@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.proximity.ColdCodes;
 import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.VectorMatches;
@@ -17,10 +18,12 @@ final class WideningSearch {
   private static final int WIDENING = 4;
 
   private final VectorStore store;
+  private final ColdCodes coldCodes;
   private final ArrayBlockingQueue<TreeSearch> pool = new ArrayBlockingQueue<>(POOLED);
 
-  WideningSearch(VectorStore store) {
+  WideningSearch(VectorStore store, ColdCodes coldCodes) {
     this.store = store;
+    this.coldCodes = coldCodes;
   }
 
   /** Releases scratch objects that no longer fit the tree. */
@@ -38,7 +41,7 @@ final class WideningSearch {
       TreeState state, Calibration calibration, SearchGoal goal, SearchTarget target) {
     TreeSearch search = pool.poll();
     if (search == null || !search.fits(state)) {
-      search = new TreeSearch(store, state.space(), state.codec());
+      search = new TreeSearch(store, coldCodes, state);
     }
     VectorMatches matches = run(search, state, calibration, goal, target);
     pool.offer(search);

@@ -48,6 +48,11 @@ public interface TableVectors {
     return null;
   }
 
+  /** A number that changes when rows enter or leave the COLD tier; 0 while none is there. */
+  default long coldVersion() {
+    return 0;
+  }
+
   /**
    * The same rows, with those of each COLD block together. In the order of their ids, the rows of a
    * clustered table would fetch a block again and again.

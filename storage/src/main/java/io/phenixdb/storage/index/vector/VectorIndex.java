@@ -152,6 +152,11 @@ public interface VectorIndex extends AutoCloseable {
    */
   void restore(StructureReader in, Runnable rows);
 
+  /** As {@link #restore} for version 2 of the file format, which has no codes of COLD rows. */
+  default void restoreVersion2(StructureReader in, Runnable rows) {
+    restore(in, rows);
+  }
+
   /**
    * Fills this index, which is empty, from a tree in version 1 of the file format.
    *

@@ -175,6 +175,11 @@ final class RowVersions {
       }
 
       @Override
+      public long coldVersion() {
+        return table.coldVersion();
+      }
+
+      @Override
       public Access access() {
         return table.access();
       }

@@ -35,6 +35,8 @@ final class VectorIndexMaintainer implements DerivedIndex {
   private static final int MAX_KIND_BYTES = 1 << 16;
 
   /** Starts the description in a file. Version 1 has no such prefix. */
+  private static final String VERSION_3 = "vectors 3 ";
+
   private static final String VERSION_2 = "vectors 2 ";
 
   private final long tableId;
@@ -212,7 +214,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
 
   @Override
   public void save(StructureWriter out) throws IOException {
-    byte[] description = (VERSION_2 + kind).getBytes(StandardCharsets.UTF_8);
+    byte[] description = (VERSION_3 + kind).getBytes(StandardCharsets.UTF_8);
     out.writeInt(description.length);
     out.writeBytes(description, description.length);
     // The limit comes first: what is written after it holds at least the rows before it.
@@ -227,7 +229,8 @@ final class VectorIndexMaintainer implements DerivedIndex {
     byte[] bytes = new byte[saved.readInt(0, MAX_KIND_BYTES)];
     saved.readBytes(bytes, bytes.length);
     String description = new String(bytes, StandardCharsets.UTF_8);
-    if (description.equals(VERSION_2 + kind)) {
+    boolean current = description.equals(VERSION_3 + kind);
+    if (current || description.equals(VERSION_2 + kind)) {
       long limit = saved.readLong();
       RowIdSet standing = rows.standing(tableId, limit);
       // Not the limit itself: a replica may have yet to apply some rows before that.
@@ -235,7 +238,12 @@ final class VectorIndexMaintainer implements DerivedIndex {
       standing.forEach(rowIds);
       nextRowId = Math.max(0, rowIds.getMax()) + 1;
       SavedEntries.read(saved, index.store(), versions, standing);
-      index.restore(saved, () -> rows.from(tableId, limit));
+      Runnable newer = () -> rows.from(tableId, limit);
+      if (current) {
+        index.restore(saved, newer);
+      } else {
+        index.restoreVersion2(saved, newer);
+      }
     } else if (description.equals(kind)) {
       restoreVersion1(saved, rows);
       ownChanges.add(index.size());

@@ -7,8 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
+import io.phenixdb.storage.index.vector.VectorIndexStatus;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Random;
@@ -28,7 +34,7 @@ class ColdSearchTest {
   private static final int DIMENSION = 48;
   private static final int TOPICS = 70;
   private static final int ROWS = 4_200;
-  private static final int QUERIES = 20;
+  private static final int QUERIES = 140;
 
   private final Random random = new Random(SEED);
   private final float[][] topics = new float[TOPICS][];
@@ -39,6 +45,7 @@ class ColdSearchTest {
     LongPredicate isCold = _ -> false;
     boolean areNamed = true;
     int switches;
+    long version;
     float @Nullable [] latest;
 
     @Override
@@ -55,6 +62,11 @@ class ColdSearchTest {
     @Override
     public @Nullable Object coldBlock(long rowId) {
       return areNamed && isCold.test(rowId) ? topicOf(rowId) : null;
+    }
+
+    @Override
+    public long coldVersion() {
+      return version;
     }
 
     @Override
@@ -97,7 +109,7 @@ class ColdSearchTest {
     int read = 0;
     long found = 0;
     for (int i = 0; i < QUERIES; i++) {
-      float[] query = near(topics[i]);
+      float[] query = near(topics[i % TOPICS]);
       blocks.read.clear();
       long[] rows = search(index, query, accuracyPercent);
       read += blocks.read.size();
@@ -119,6 +131,77 @@ class ColdSearchTest {
       assertArrayEquals(expected, search(index, topics[0], 100));
       assertEquals(TOPICS, blocks.switches);
     }
+  }
+
+  private static void moveToCold(VectorIndex index, Blocks blocks, LongPredicate rows) {
+    blocks.isCold = rows;
+    blocks.version++;
+    assertEquals(VectorIndexStatus.State.MEASURING, index.status(95).state());
+    index.maintain();
+    assertEquals(VectorIndexStatus.State.READY, index.status(95).state());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EUCLIDEAN", "COSINE", "DOT"})
+  void theCodesOfColdRowsSaveBlocksAndKeepTheAccuracy(Distance distance) {
+    Blocks blocks = new Blocks();
+    try (VectorIndex index = index(distance, blocks)) {
+      blocks.isCold = _ -> true;
+      int withoutCodes = blocksOfSearches(index, blocks, 95);
+      moveToCold(index, blocks, _ -> true);
+      int read = blocksOfSearches(index, blocks, 95);
+      assertTrue(3 * read <= 2 * withoutCodes, read + " of " + withoutCodes + ", seed " + SEED);
+      var _ = blocksOfSearches(index, blocks, 99);
+    }
+  }
+
+  @Test
+  void eachBlockIsReadOnceForItsCodes() {
+    Blocks blocks = new Blocks();
+    try (VectorIndex index = index(Distance.EUCLIDEAN, blocks)) {
+      moveToCold(index, blocks, rowId -> rowId % TOPICS < 10);
+      assertEquals(10, blocks.switches);
+      moveToCold(index, blocks, rowId -> rowId % TOPICS < 25);
+      assertEquals(25, blocks.switches);
+    }
+  }
+
+  @Test
+  void theCodesOutlastRemovalsAndARestart() throws IOException {
+    Blocks blocks = new Blocks();
+    try (VectorIndex index = index(Distance.EUCLIDEAN, blocks);
+        VectorIndex opened =
+            RpiIndex.create(
+                DIMENSION, Distance.EUCLIDEAN, RpiOptions.defaults(), Accelerators.NONE)) {
+      moveToCold(index, blocks, _ -> true);
+      LongStream.rangeClosed(1, ROWS / 3).forEach(index::remove);
+      index.maintain();
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      StructureWriter out = new StructureWriter(bytes::write);
+      index.save(out);
+      out.finish();
+      ByteBuffer file = ByteBuffer.wrap(bytes.toByteArray());
+
+      blocks.read.clear();
+      opened.store().readFrom(blocks);
+      float norm = index.store().largestSquaredNorm();
+      index.store().rowIds().forEach(rowId -> opened.store().addStored(rowId, norm));
+      opened.restore(
+          new StructureReader((at, length) -> file.slice((int) at, length), "test", file.limit()),
+          () -> {});
+      opened.maintain();
+      assertEquals(Set.of(), blocks.read);
+      for (float[] topic : topics) {
+        assertEquals(blocksOfSearch(index, blocks, topic), blocksOfSearch(opened, blocks, topic));
+      }
+      var _ = blocksOfSearches(opened, blocks, 95);
+    }
+  }
+
+  private static Set<Object> blocksOfSearch(VectorIndex index, Blocks blocks, float[] query) {
+    blocks.read.clear();
+    var _ = search(index, query, 95);
+    return Set.copyOf(blocks.read);
   }
 
   @ParameterizedTest
