@@ -59,7 +59,7 @@ final class ColumnTypes {
       List.of(
           Scalars.GraphQLBoolean,
           Scalars.GraphQLInt,
-          Scalars.GraphQLFloat,
+          FloatScalar.TYPE,
           Scalars.GraphQLString,
           BIG_INT,
           DECIMAL,
@@ -83,7 +83,7 @@ final class ColumnTypes {
       case BOOLEAN -> Scalars.GraphQLBoolean;
       case TINYINT, SMALLINT, INTEGER -> Scalars.GraphQLInt;
       case BIGINT -> BIG_INT;
-      case REAL, DOUBLE -> Scalars.GraphQLFloat;
+      case REAL, DOUBLE -> FloatScalar.TYPE;
       case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ -> DATE_TIME;
       case JSON -> JSON;
       case VECTOR -> VECTOR;

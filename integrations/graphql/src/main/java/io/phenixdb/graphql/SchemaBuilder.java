@@ -148,10 +148,10 @@ final class SchemaBuilder {
       row.field(field("_cursor", Scalars.GraphQLString));
     }
     if (!vectors(table).isEmpty()) {
-      row.field(field("_distance", Scalars.GraphQLFloat));
+      row.field(field("_distance", FloatScalar.TYPE));
     }
     if (!table.textIndexes().isEmpty()) {
-      row.field(field("_score", Scalars.GraphQLFloat));
+      row.field(field("_score", FloatScalar.TYPE));
     }
     filter.put("_and", list(type(table, "_filter")));
     filter.put("_or", list(type(table, "_filter")));

@@ -77,12 +77,14 @@ class GraphQlTest {
   }
 
   private JsonNode post(String query, String... headers) throws Exception {
+    return postBody(JSON.writeValueAsString(Map.of("query", query)), headers);
+  }
+
+  private JsonNode postBody(String body, String... headers) throws Exception {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(server.httpUrl() + "/graphql"))
             .header("Content-Type", "application/json")
-            .POST(
-                HttpRequest.BodyPublishers.ofString(
-                    JSON.writeValueAsString(Map.of("query", query))));
+            .POST(HttpRequest.BodyPublishers.ofString(body));
     return JSON.readTree(
         HTTP.send(
                 (headers.length == 0 ? request : request.headers(headers)).build(),
@@ -149,6 +151,22 @@ class GraphQlTest {
     assertEquals("[\"m\",0,\"x\"]", answer.at("/errors/0/path").toString());
     assertTrue(post("mutation { delete_m(where: {}) { rows { x } } }").path("data").isNull());
     assertEquals(2, post("{ m { id } }").at("/data/m").size());
+  }
+
+  @Test
+  void aNegativeZeroKeepsItsSign() throws Exception {
+    sql("CREATE TABLE m (id INT PRIMARY KEY, x FLOAT8, y REAL, z FLOAT8[], v VECTOR(1))");
+    String insert =
+        "mutation($x: Float, $v: Vector) { insert_m(rows: [{id: 1, x: $x, y: $x, z: [$x], v: $v}]) { count } }";
+    String answer =
+        postBody(
+                "{\"query\": \"%s\", \"variables\": {\"x\": -0.0, \"v\": [-0.0]}}"
+                    .formatted(insert))
+            .toString();
+    assertEquals(
+        "[{\"x\":-0.0,\"y\":-0.0,\"z\":[-0.0],\"v\":[-0.0]}]",
+        post("{ m { x y z v } }").at("/data/m").toString(),
+        answer);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.phenixdb.server.rest;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.phenixdb.executor.session.Session;
@@ -12,10 +11,12 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.StreamSupport;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
 import org.eclipse.jetty.server.Request;
@@ -140,15 +141,30 @@ public final class GraphQlEndpoint extends AbstractHandler {
     return new GraphQlService.Request(
         body.path("query").textValue(),
         operation.textValue(),
-        variables.isObject()
-            ? JsonBody.MAPPER.convertValue(
-                variables, new TypeReference<Map<String, @Nullable Object>>() {})
-            : Map.of(),
+        members(variables),
         timeoutMillis.getAsLong());
   }
 
   private static Map<String, @Nullable Object> failure(String message, String state) {
     return Map.of(
         "errors", List.of(Map.of("message", message, "extensions", Map.of("state", state))));
+  }
+
+  private static Map<String, @Nullable Object> members(JsonNode object) {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>();
+    object.properties().forEach(member -> members.put(member.getKey(), value(member.getValue())));
+    return members;
+  }
+
+  /** Jackson's own conversion loses the sign of a zero. */
+  private static @Nullable Object value(JsonNode node) {
+    return switch (node.getNodeType()) {
+      case OBJECT -> members(node);
+      case ARRAY ->
+          StreamSupport.stream(node.spliterator(), false).map(GraphQlEndpoint::value).toList();
+      case NUMBER -> node.numberValue();
+      case BOOLEAN -> node.booleanValue();
+      case STRING, NULL, BINARY, MISSING, POJO -> node.textValue();
+    };
   }
 }
