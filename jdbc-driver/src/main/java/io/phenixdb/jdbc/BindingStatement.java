@@ -37,8 +37,11 @@ abstract class BindingStatement extends ExecutingStatement implements PreparedSt
       PhenixConnection connection, Prepared prepared, int type, int concurrency, int holdability)
       throws SQLException {
     super(connection, prepared.handle(), type, concurrency, holdability);
-    this.values = new ParameterValues(prepared.parameters());
+    this.values = new ParameterValues(prepared.parameters(), prepared.assumed());
   }
+
+  /** Has the database describe the statement if its types are only assumed. */
+  abstract void requireTypes() throws SQLException;
 
   private void bind(int index, @Nullable Object value) throws SQLException {
     checkOpen();
@@ -57,6 +60,9 @@ abstract class BindingStatement extends ExecutingStatement implements PreparedSt
     if (value instanceof Blob || value instanceof Clob) {
       bindLob(index, ParameterValues.content(value));
     } else {
+      if (values.hasAssumedTypes() && ParameterValues.needsTrueType(value)) {
+        requireTypes();
+      }
       values.setObject(index, value, calendar);
     }
   }
@@ -64,6 +70,7 @@ abstract class BindingStatement extends ExecutingStatement implements PreparedSt
   /** Binds the content of a Blob or Clob, or the OID of a large object with that content. */
   private void bindLob(int index, @Nullable Object content) throws SQLException {
     checkOpen();
+    requireTypes();
     values.set(
         index,
         content != null && values.takesOid(index) ? LargeObjects.create(owner, content) : content);

@@ -34,6 +34,7 @@ import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.Temporal;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.HashMap;
@@ -55,10 +56,18 @@ final class ParameterValues {
   private static final ColumnType ANY_ARRAY =
       new ColumnType(ValueKind.ARRAY, -1, 0, ColumnType.of(ValueKind.VARCHAR));
 
-  private final List<ColumnType> types;
+  private List<ColumnType> types;
   private final @Nullable Object[] values;
 
-  ParameterValues(List<ColumnType> types) {
+  /**
+   * While the types are assumed, what was given where the type has decided the value; else null.
+   */
+  private @Nullable Map<Integer, Given> given;
+
+  private record Given(Object value, @Nullable Calendar calendar) {}
+
+  ParameterValues(List<ColumnType> types, boolean assumed) {
+    this.given = assumed ? new HashMap<>() : null;
     this.types = types;
     this.values = new @Nullable Object[types.size()];
     clear();
@@ -70,6 +79,44 @@ final class ParameterValues {
 
   void clear() {
     java.util.Arrays.fill(values, UNBOUND);
+    if (given != null) {
+      given.clear();
+    }
+  }
+
+  boolean hasAssumedTypes() {
+    return given != null;
+  }
+
+  /** Whether the type decides what a value becomes, and no copy is kept to convert it again. */
+  static boolean needsTrueType(@Nullable Object value) {
+    return !(isPlain(value)
+        || value instanceof java.util.Date
+        || value instanceof float[]
+        || value instanceof byte[]
+        || value instanceof Temporal);
+  }
+
+  /** Replaces the assumed types, and converts the values again that depend on them. */
+  void setTypes(List<ColumnType> described) throws SQLException {
+    Map<Integer, Given> again = Objects.requireNonNull(given);
+    given = null;
+    types = described;
+    for (Map.Entry<Integer, Given> each : again.entrySet()) {
+      setObject(each.getKey(), each.getValue().value(), each.getValue().calendar());
+    }
+  }
+
+  private void keep(int index, @Nullable Object value, @Nullable Calendar calendar) {
+    Object copy =
+        value instanceof java.util.Date date
+            ? date.clone()
+            : value instanceof float[] vector
+                ? vector.clone()
+                : value instanceof OffsetTime ? value : null;
+    if (given != null && copy != null) {
+      given.put(index, new Given(copy, calendar == null ? null : (Calendar) calendar.clone()));
+    }
   }
 
   /** The values as they are now; a copy. */
@@ -107,6 +154,9 @@ final class ParameterValues {
           "parameter " + index + " of a statement that has " + values.length);
     }
     values[index - 1] = value;
+    if (given != null) {
+      given.remove(index);
+    }
   }
 
   /** Whether a parameter has the type of an OID. */
@@ -132,6 +182,9 @@ final class ParameterValues {
       set(
           index,
           isPlain(value) ? value : normalize(PostgresObjects.parameter(value), type, calendar));
+      if (given != null) {
+        keep(index, value, calendar);
+      }
     } catch (DateTimeException e) {
       throw SqlErrors.of(
           "22008",

@@ -257,24 +257,6 @@ public final class PhenixConnection extends AvaticaConnection {
     Failures.translatingAction(() -> meta.rollback(handle));
   }
 
-  /** An action in the open transaction, or in one of its own with auto-commit. */
-  <T> T inOneTransaction(Failures.Call<T> action) throws SQLException {
-    if (!getAutoCommit()) {
-      return action.run();
-    }
-    setAutoCommit(false);
-    try {
-      T result = action.run();
-      commit();
-      return result;
-    } catch (SQLException | RuntimeException e) {
-      rollback();
-      throw e;
-    } finally {
-      setAutoCommit(true);
-    }
-  }
-
   void run(String sql) throws SQLException {
     try (Statement statement = createStatement()) {
       statement.execute(sql);

@@ -5,17 +5,15 @@ import io.phenixdb.jdbc.program.Program;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
+import io.phenixdb.jdbc.spi.NotPreparedException;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.SingleRowQuery;
-import io.phenixdb.jdbc.value.BufferedRows;
-import io.phenixdb.jdbc.value.ResultColumns;
 import java.sql.BatchUpdateException;
 import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * were bound, and the result set reads the engine's columns.
  */
 final class PhenixPreparedStatement extends BindingStatement {
-  private final Meta.Signature prepared;
+  private Meta.Signature prepared;
+
+  /** Whether it has run. A statement with assumed types is prepared before it runs again. */
+  private boolean executed;
+
   private final boolean keysWanted;
   private final List<List<@Nullable Object>> batch = new ArrayList<>();
   private @Nullable SingleRowQuery singleRow;
@@ -76,16 +78,32 @@ final class PhenixPreparedStatement extends BindingStatement {
             outcome.options(maxRowCount, getFetchSize(), expected));
         return;
       }
-      Execution execution =
-          owner
-              .database()
-              .executePrepared(
-                  handle,
-                  values.snapshot(),
-                  outcome.options(maxRowCount, getFetchSize(), expected));
+      Execution execution = execute(outcome.options(maxRowCount, getFetchSize(), expected));
       outcome.accept(execution, prepared, maxRowCount);
     } finally {
       call.end();
+    }
+  }
+
+  private Execution execute(ExecutionOptions options) throws SQLException {
+    if (executed) {
+      requireTypes();
+    }
+    executed = true;
+    try {
+      return owner.database().executePrepared(handle, values.snapshot(), options);
+    } catch (NotPreparedException e) {
+      requireTypes();
+      return owner.database().executePrepared(handle, values.snapshot(), options);
+    }
+  }
+
+  @Override
+  void requireTypes() throws SQLException {
+    if (values.hasAssumedTypes()) {
+      Prepared described = owner.statements().withRoom(() -> owner.database().describe(handle));
+      prepared = described.signature(prepared.sql);
+      values.setTypes(described.parameters());
     }
   }
 
@@ -116,6 +134,7 @@ final class PhenixPreparedStatement extends BindingStatement {
   @Override
   public void addBatch() throws SQLException {
     checkOpen();
+    requireTypes();
     batch.add(values.snapshot());
   }
 
@@ -139,7 +158,7 @@ final class PhenixPreparedStatement extends BindingStatement {
         return batchOf(program, lists);
       }
       return keysWanted || !prepared.columns.isEmpty()
-          ? owner.inOneTransaction(() -> batchWithRows(lists))
+          ? batchWithRows(lists)
           : owner.database().executePreparedBatch(handle, lists);
     } catch (BatchUpdateException e) {
       throw owner.mode().batchFailure(e, lists.size());
@@ -158,32 +177,14 @@ final class PhenixPreparedStatement extends BindingStatement {
         steps -> steps.batch(each, lists));
   }
 
-  /** Runs the sets one by one. Their rows become the generated keys if those are wanted. */
+  /** The rows of the executions become the generated keys if those are wanted. */
   private long[] batchWithRows(List<List<@Nullable Object>> lists) throws SQLException {
     ExecutionOptions options =
         outcome.options(0, getFetchSize(), keysWanted ? Expected.COUNT : Expected.ANY);
-    long[] counts = new long[lists.size()];
-    BufferedRows keyRows = null;
-    ResultColumns keyColumns = null;
-    for (int i = 0; i < counts.length; i++) {
-      try {
-        Execution execution = owner.database().executePrepared(handle, lists.get(i), options);
-        counts[i] = Math.max(0, execution.updateCount());
-        Execution.Rows rows = execution.rows();
-        if (rows != null) {
-          keyColumns = rows.columns();
-          if (keyRows == null) {
-            keyRows = new BufferedRows(keyColumns.types());
-          }
-          keyRows.addAll(rows.cursor());
-        }
-      } catch (SQLException e) {
-        throw new BatchUpdateException(
-            e.getMessage(), e.getSQLState(), e.getErrorCode(), Arrays.copyOf(counts, i), e);
-      }
-    }
-    if (keysWanted && keyColumns != null && keyRows != null) {
-      outcome.acceptKeys(keyColumns, keyRows);
+    BatchWithRows run = new BatchWithRows(owner, handle, lists, options);
+    long[] counts = run.run();
+    if (keysWanted) {
+      run.offerKeys(outcome);
     }
     return counts;
   }
@@ -191,6 +192,7 @@ final class PhenixPreparedStatement extends BindingStatement {
   @Override
   public @Nullable ResultSetMetaData getMetaData() throws SQLException {
     checkOpen();
+    requireTypes();
     return prepared.columns.isEmpty()
         ? null
         : new PhenixResultSetMetaData(this, prepared, owner.reportedTypes());
@@ -199,6 +201,7 @@ final class PhenixPreparedStatement extends BindingStatement {
   @Override
   public ParameterMetaData getParameterMetaData() throws SQLException {
     checkOpen();
+    requireTypes();
     return new PhenixParameterMetaData(prepared.parameters);
   }
 

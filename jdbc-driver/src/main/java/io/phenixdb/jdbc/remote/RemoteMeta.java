@@ -1,10 +1,12 @@
 package io.phenixdb.jdbc.remote;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.BatchPart;
 import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
+import io.phenixdb.jdbc.spi.NotPreparedException;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.url.ConnectionProperty;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +61,11 @@ public final class RemoteMeta extends FrameMeta {
   private final Map<Integer, Boolean> openOnServer = new ConcurrentHashMap<>();
 
   private volatile @Nullable Envelope envelope;
+  private volatile boolean combinesRequests;
+  private final Descriptions descriptions = new Descriptions();
+
+  /** The statements whose types are assumed, by their ids. */
+  private final Map<Integer, Descriptions.Description> assumed = new ConcurrentHashMap<>();
 
   /** Wraps the requests that use the session, and unwraps their responses. */
   interface Envelope {
@@ -206,9 +214,14 @@ public final class RemoteMeta extends FrameMeta {
     SettingsCodec.writeProperties(request, sent);
     request
         .putByte(ValueKind.values().length)
-        .putByte(FrameProtocol.SIZED_INTEGERS | FrameProtocol.CURRENT_FORMAT);
+        .putByte(
+            FrameProtocol.SIZED_INTEGERS
+                | FrameProtocol.CURRENT_FORMAT
+                | FrameProtocol.COMBINED_REQUESTS);
     try {
-      if (FrameProtocol.readFlags(call(request)) == 0) {
+      int flags = FrameProtocol.readFlags(call(request));
+      combinesRequests = (flags & FrameProtocol.COMBINED_REQUESTS) != 0;
+      if (flags == 0) {
         throw SqlErrors.of(
             "08004", "the server is older than release 0.5.0; upgrade it before the driver");
       }
@@ -292,6 +305,7 @@ public final class RemoteMeta extends FrameMeta {
 
   @Override
   public void closeStatement(StatementHandle statement) {
+    assumed.remove(statement.id);
     boolean prepared = preparedColumns.remove(statement.id) != null;
     boolean known = openOnServer.remove(statement.id) != null || prepared;
     if (known && !closed && !lost) {
@@ -312,6 +326,10 @@ public final class RemoteMeta extends FrameMeta {
   }
 
   Keyed prepareKeyed(ConnectionHandle connection, String sql, KeyRequest keys) throws SQLException {
+    if (combinesRequests) {
+      return new Keyed(
+          prepareOrAssume(createStatement(connection), new RoutedStatement.Text(sql, keys)), null);
+    }
     WireOutput request = FrameProtocol.request(Operation.PREPARE, connection.id).putText(sql);
     FrameProtocol.write(request, keys);
     WireInput response = call(request);
@@ -324,15 +342,99 @@ public final class RemoteMeta extends FrameMeta {
         response.remaining() > 0 ? RoutingKey.read(response) : null);
   }
 
+  private Prepared prepareOrAssume(StatementHandle statement, RoutedStatement.Text text)
+      throws SQLException {
+    Descriptions.Description known = descriptions.find(text);
+    if (known == null || lost) {
+      return prepareAs(statement, text);
+    }
+    assumed.put(statement.id, known);
+    return new Prepared(statement, known.parameters(), known.columns(), null, true);
+  }
+
+  @Override
+  public Prepared describe(StatementHandle statement) throws SQLException {
+    Prepared prepared =
+        prepareAs(statement, Objects.requireNonNull(assumed.get(statement.id)).text());
+    assumed.remove(statement.id);
+    return prepared;
+  }
+
+  private Prepared prepareAs(StatementHandle statement, RoutedStatement.Text text)
+      throws SQLException {
+    Descriptions.Description description =
+        descriptions.read(text, call(preparation(Operation.PREPARE_AS, statement, text)));
+    preparedColumns.put(statement.id, description.columns());
+    return new Prepared(statement, description.parameters(), description.columns(), null);
+  }
+
+  private static WireOutput preparation(
+      Operation operation, StatementHandle statement, RoutedStatement.Text text) {
+    WireOutput request =
+        FrameProtocol.request(operation, statement.connectionId)
+            .putInt(statement.id)
+            .putText(text.sql());
+    FrameProtocol.write(request, text.keys());
+    return request;
+  }
+
   @Override
   public Execution executePrepared(
       StatementHandle statement, List<? extends @Nullable Object> values, ExecutionOptions options)
       throws SQLException {
+    Descriptions.Description expected = assumed.get(statement.id);
     WireOutput request =
-        FrameProtocol.request(Operation.EXECUTE, statement.connectionId).putInt(statement.id);
+        expected == null
+            ? FrameProtocol.request(Operation.EXECUTE, statement.connectionId).putInt(statement.id)
+            : preparation(Operation.PREPARE_AND_EXECUTE, statement, expected.text())
+                .putBytes(expected.bytes());
     FrameProtocol.write(request, options);
     ParameterCodec.writeAll(request, values);
-    return execution(statement, run(statement, withReassignment(request)), options);
+    WireInput response = run(statement, withReassignment(request));
+    if (expected != null && !response.getBoolean()) {
+      throw new NotPreparedException();
+    }
+    return execution(statement, response, options);
+  }
+
+  @Override
+  public boolean runsBatchParts() {
+    return combinesRequests;
+  }
+
+  @Override
+  public BatchPart executeBatchPart(
+      StatementHandle statement,
+      List<? extends List<? extends @Nullable Object>> values,
+      ExecutionOptions options)
+      throws SQLException {
+    WireOutput request =
+        FrameProtocol.request(Operation.BATCH_WITH_ROWS, statement.connectionId)
+            .putInt(statement.id);
+    FrameProtocol.write(request, options);
+    WireInput response = run(statement, withReassignment(withLists(request, values)));
+    List<Execution> executions = new ArrayList<>();
+    SQLException failure = null;
+    while (response.getBoolean()) {
+      WireInput one = new WireInput(response.getBytes());
+      try {
+        FrameProtocol.check(one);
+        executions.add(execution(statement, one, options));
+      } catch (SQLException e) {
+        failure = e;
+      }
+    }
+    return new BatchPart(executions, failure, response.getBoolean());
+  }
+
+  private static WireOutput withLists(
+      WireOutput request, List<? extends List<? extends @Nullable Object>> values)
+      throws SQLException {
+    request.putInt(values.size());
+    for (List<? extends @Nullable Object> list : values) {
+      ParameterCodec.writeAll(request, list);
+    }
+    return request;
   }
 
   @Override
@@ -384,7 +486,7 @@ public final class RemoteMeta extends FrameMeta {
     ResultColumns columns =
         (flags & FrameProtocol.HAS_COLUMNS) != 0
             ? ColumnsCodec.read(response)
-            : preparedColumns.getOrDefault(statement.id, ResultColumns.NONE);
+            : knownColumns(statement);
     WireCursor cursor =
         new WireCursor(columns.types(), response, new Frames(statement, options.fetchSize()));
     if (cursor.hasMoreFrames()) {
@@ -395,6 +497,13 @@ public final class RemoteMeta extends FrameMeta {
         new Execution.Rows(columns, cursor),
         (flags & FrameProtocol.ROWS_ARE_KEYS) != 0,
         warnings);
+  }
+
+  private ResultColumns knownColumns(StatementHandle statement) {
+    Descriptions.Description expected = assumed.get(statement.id);
+    return expected != null
+        ? expected.columns()
+        : preparedColumns.getOrDefault(statement.id, ResultColumns.NONE);
   }
 
   boolean mayHaveOpenResult(StatementHandle statement) {
@@ -443,13 +552,8 @@ public final class RemoteMeta extends FrameMeta {
       StatementHandle statement, List<? extends List<? extends @Nullable Object>> values)
       throws SQLException {
     WireOutput request =
-        FrameProtocol.request(Operation.BATCH, statement.connectionId)
-            .putInt(statement.id)
-            .putInt(values.size());
-    for (List<? extends @Nullable Object> list : values) {
-      ParameterCodec.writeAll(request, list);
-    }
-    return counts(run(statement, request));
+        FrameProtocol.request(Operation.BATCH, statement.connectionId).putInt(statement.id);
+    return counts(run(statement, withLists(request, values)));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.remote;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.BatchPart;
 import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
@@ -11,6 +12,7 @@ import io.phenixdb.jdbc.url.ConnectionUrl;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -245,8 +247,40 @@ public final class RoutingMeta extends FrameMeta {
           new RoutedStatement(new RoutedStatement.Text(sql, keys), link, prepared.handle());
       statement.key = keyed.key();
       return new Prepared(
-          register(connection, statement), prepared.parameters(), prepared.columns(), null);
+          register(connection, statement),
+          prepared.parameters(),
+          prepared.columns(),
+          null,
+          prepared.assumed());
     });
+  }
+
+  /**
+   * Types are assumed only where nothing is routed, so the statement is still where it was made.
+   */
+  @Override
+  public Prepared describe(StatementHandle handle) throws SQLException {
+    RoutedStatement statement = statements.get(handle.id);
+    if (statement == null) {
+      throw SqlErrors.closed("statement");
+    }
+    Prepared own =
+        call(link -> link.meta.describe(Objects.requireNonNull(statement.handleOn(link))));
+    return new Prepared(handle, own.parameters(), own.columns(), null);
+  }
+
+  @Override
+  public boolean runsBatchParts() {
+    return home.meta.runsBatchParts();
+  }
+
+  @Override
+  public BatchPart executeBatchPart(
+      StatementHandle statement,
+      List<? extends List<? extends @Nullable Object>> values,
+      ExecutionOptions options)
+      throws SQLException {
+    return run(statement, List.of(), (node, own) -> node.executeBatchPart(own, values, options));
   }
 
   @Override

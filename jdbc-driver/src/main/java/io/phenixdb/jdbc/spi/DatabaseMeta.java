@@ -20,7 +20,19 @@ public interface DatabaseMeta extends Meta {
   Prepared prepareStatement(ConnectionHandle connection, String sql, KeyRequest keys)
       throws SQLException;
 
-  /** Runs a prepared statement with a value a parameter. */
+  /**
+   * Prepares a statement whose types were {@link Prepared#assumed assumed}, and returns the true
+   * ones.
+   */
+  default Prepared describe(StatementHandle statement) throws SQLException {
+    throw new IllegalStateException("no description was assumed for statement " + statement.id);
+  }
+
+  /**
+   * Runs a prepared statement with a value a parameter.
+   *
+   * @throws NotPreparedException if its assumed types do not hold
+   */
   Execution executePrepared(
       StatementHandle statement, List<? extends @Nullable Object> values, ExecutionOptions options)
       throws SQLException;
@@ -41,6 +53,25 @@ public interface DatabaseMeta extends Meta {
   long[] executePreparedBatch(
       StatementHandle statement, List<? extends List<? extends @Nullable Object>> values)
       throws SQLException;
+
+  /**
+   * Whether {@link #executeBatchPart} is available, which saves a request for each list of values.
+   */
+  default boolean runsBatchParts() {
+    return false;
+  }
+
+  /**
+   * Runs a prepared statement that returns rows for one or more of the first lists of values. If
+   * each statement would commit by itself, they share a transaction.
+   */
+  default BatchPart executeBatchPart(
+      StatementHandle statement,
+      List<? extends List<? extends @Nullable Object>> values,
+      ExecutionOptions options)
+      throws SQLException {
+    throw new IllegalStateException("this database runs a batch with rows one execution at a time");
+  }
 
   /**
    * Runs statements one after the other.

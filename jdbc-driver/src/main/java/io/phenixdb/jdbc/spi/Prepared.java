@@ -15,14 +15,26 @@ import org.jspecify.annotations.Nullable;
  * @param parameters types of the parameters
  * @param columns of the result set, none when it returns a count
  * @param singleRow a shorter way to run it, or null
+ * @param assumed whether the types are those of an earlier statement with the same text. The
+ *     database has not seen this one yet, and checks them when it first runs.
  */
 public record Prepared(
     Meta.StatementHandle handle,
     List<ColumnType> parameters,
     ResultColumns columns,
-    @Nullable SingleRowQuery singleRow) {
+    @Nullable SingleRowQuery singleRow,
+    boolean assumed) {
   public Prepared {
     parameters = List.copyOf(parameters);
+  }
+
+  /** A statement that the database has described. */
+  public Prepared(
+      Meta.StatementHandle handle,
+      List<ColumnType> parameters,
+      ResultColumns columns,
+      @Nullable SingleRowQuery singleRow) {
+    this(handle, parameters, columns, singleRow, false);
   }
 
   /** The columns and parameters for Avatica's classes. */

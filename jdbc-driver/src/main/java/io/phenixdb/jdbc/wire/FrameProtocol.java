@@ -56,6 +56,12 @@ public final class FrameProtocol {
   /** Flag at the end of OPEN: the driver reads {@link DriverFormat#CURRENT}. */
   public static final int CURRENT_FORMAT = 2;
 
+  /**
+   * Flag at the end of OPEN, which the answer repeats unless the server may route statements: the
+   * driver may send the operations from {@link Operation#PREPARE_AS} on.
+   */
+  public static final int COMBINED_REQUESTS = 4;
+
   /** The last byte of the answer to OPEN, for a driver that reads {@link DriverFormat#TEXTS}. */
   public static final int POSTGRESQL = 1;
 
@@ -108,7 +114,25 @@ public final class FrameProtocol {
      * Statement id of the client's choice, SQL text or null, bytes, whether they are the last ones;
      * answered by an execution. See {@link io.phenixdb.jdbc.spi.CopyPart}.
      */
-    COPY
+    COPY,
+    /**
+     * Statement id of the client's choice, SQL text, key request; answered by the parameter types
+     * and columns. A statement that has the id already is only described.
+     */
+    PREPARE_AS,
+    /**
+     * The fields of PREPARE_AS, the bytes of the answer that the client expects to that, and the
+     * fields of EXECUTE after the id. Answered by true and an execution, or by false if nothing ran
+     * because the client has to prepare first. The statement ends at once unless its result has
+     * more frames.
+     */
+    PREPARE_AND_EXECUTE,
+    /**
+     * Statement id, options, lists of values. Answered by the responses to EXECUTE for the first
+     * lists, each as true and its bytes, then false, and whether the client has to end the
+     * transaction. See {@link io.phenixdb.jdbc.spi.BatchPart}.
+     */
+    BATCH_WITH_ROWS
   }
 
   private FrameProtocol() {}

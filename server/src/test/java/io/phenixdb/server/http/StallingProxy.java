@@ -9,6 +9,8 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A network between the driver and a server that can stop to carry answers. */
 final class StallingProxy implements AutoCloseable {
@@ -16,6 +18,8 @@ final class StallingProxy implements AutoCloseable {
   private final int serverPort;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final CountDownLatch heldAnswer = new CountDownLatch(1);
+  private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicBoolean answered = new AtomicBoolean(true);
   private volatile boolean stalled;
 
   StallingProxy(int serverPort) throws IOException {
@@ -25,6 +29,11 @@ final class StallingProxy implements AutoCloseable {
 
   String jdbcUrl() {
     return "jdbc:phenix://127.0.0.1:" + entrance.getLocalPort();
+  }
+
+  /** How often a client has sent something after an answer, which counts its HTTP requests. */
+  int requests() {
+    return requests.get();
   }
 
   /** Holds all answers back from now on. */
@@ -63,6 +72,9 @@ final class StallingProxy implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       byte[] bytes = new byte[8192];
       for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+        if (answered.getAndSet(answers) && !answers) {
+          requests.incrementAndGet();
+        }
         if (answers && stalled) {
           heldAnswer.countDown();
         } else {

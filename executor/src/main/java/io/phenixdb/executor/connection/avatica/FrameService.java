@@ -34,10 +34,12 @@ public final class FrameService {
   private static final long NO_COUNT = -1;
 
   private final PhenixMeta meta;
+  private final CombinedRequests combined;
 
   /** Answers for a database. */
   public FrameService(PhenixMeta meta) {
     this.meta = meta;
+    this.combined = new CombinedRequests(meta);
   }
 
   /** The response to a request; errors are responses too. */
@@ -72,6 +74,10 @@ public final class FrameService {
       case FETCH -> fetch(handle(connectionId, request), request.getInt());
       case BATCH -> batch(handle(connectionId, request), request);
       case BATCH_TEXT -> batchText(handle(connectionId, request), request);
+      case PREPARE_AS -> combined.prepare(handle(connectionId, request), request);
+      case PREPARE_AND_EXECUTE ->
+          combined.prepareAndExecute(handle(connectionId, request), request);
+      case BATCH_WITH_ROWS -> combined.batch(handle(connectionId, request), request);
       case CANCEL -> {
         meta.cancelStatement(handle(connectionId, request));
         yield ok().toByteArray();
@@ -121,7 +127,11 @@ public final class FrameService {
         new ConnectionHandle(connectionId),
         properties,
         (flags & FrameProtocol.CURRENT_FORMAT) != 0);
-    WireOutput response = ok().putByte(FrameProtocol.SIZED_INTEGERS);
+    int granted =
+        RoutedCall.mayRoute(meta.requireConnection(connectionId))
+            ? 0
+            : flags & FrameProtocol.COMBINED_REQUESTS;
+    WireOutput response = ok().putByte(FrameProtocol.SIZED_INTEGERS | granted);
     if (meta.requireConnection(connectionId).forms().format() == DriverFormat.TEXTS) {
       response.putByte(FrameProtocol.POSTGRESQL);
     }
@@ -159,7 +169,7 @@ public final class FrameService {
     return new StatementHandle(connectionId, request.getInt(), null);
   }
 
-  private static WireOutput ok() {
+  static WireOutput ok() {
     return new WireOutput(2048).putByte(FrameProtocol.OK);
   }
 
@@ -178,21 +188,32 @@ public final class FrameService {
     String sql = request.getText();
     KeyRequest keys = FrameProtocol.readKeys(request);
     MetaStatement statement = meta.prepareOn(new ConnectionHandle(connectionId), sql, keys);
-    WireOutput response = ok().putInt(statement.id());
-    DriverFormat format = statement.connection().forms().format();
-    ColumnsCodec.writeTypes(response, statement.parameters(), format);
-    ColumnsCodec.write(response, statement.preparedColumns(), format);
+    WireOutput response = describe(statement, ok().putInt(statement.id()));
     if (RoutedCall.on(statement.connection()) != null) {
       RoutingKey.write(response, statement.routingKey());
     }
     return response.toByteArray();
   }
 
+  /** Appends the parameter types and the columns of a prepared statement. */
+  static WireOutput describe(MetaStatement statement, WireOutput output) {
+    DriverFormat format = statement.connection().forms().format();
+    ColumnsCodec.writeTypes(output, statement.parameters(), format);
+    ColumnsCodec.write(output, statement.preparedColumns(), format);
+    return output;
+  }
+
   private byte[] execute(StatementHandle handle, WireInput request) throws SQLException {
     ExecutionOptions options = FrameProtocol.readOptions(request);
     List<@Nullable Object> values = ParameterCodec.readAll(request);
-    readReassignment(handle, request);
-    MetaStatement statement = meta.requireStatement(handle);
+    readReassignment(meta, handle, request);
+    return execute(meta.requireStatement(handle), values, options);
+  }
+
+  /** The response to one execution of a prepared statement. */
+  static byte[] execute(
+      MetaStatement statement, List<@Nullable Object> values, ExecutionOptions options)
+      throws SQLException {
     MetaStatement.Lookup lookup = statement.lookUp(values, options);
     if (lookup == null) {
       return execution(statement, statement.execute(values, options), options);
@@ -207,7 +228,8 @@ public final class FrameService {
     return response.toByteArray();
   }
 
-  private void readReassignment(StatementHandle handle, WireInput request) throws SQLException {
+  static void readReassignment(PhenixMeta meta, StatementHandle handle, WireInput request)
+      throws SQLException {
     if (request.remaining() > 0 && request.getBoolean()) {
       meta.reassign(new ConnectionHandle(handle.connectionId));
     }
@@ -217,7 +239,7 @@ public final class FrameService {
     ExecutionOptions options = FrameProtocol.readOptions(request);
     String sql = request.getText();
     KeyRequest keys = FrameProtocol.readKeys(request);
-    readReassignment(handle, request);
+    readReassignment(meta, handle, request);
     MetaStatement statement = meta.textStatement(handle);
     try {
       MetaStatement.Outcome outcome = statement.execute(sql, keys, options);
@@ -295,12 +317,16 @@ public final class FrameService {
   }
 
   private byte[] batch(StatementHandle handle, WireInput request) throws SQLException {
+    return counts(meta.executePreparedBatch(handle, readLists(request)));
+  }
+
+  static List<List<@Nullable Object>> readLists(WireInput request) throws SQLException {
     int count = request.getCount(4);
     List<List<@Nullable Object>> values = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       values.add(ParameterCodec.readAll(request));
     }
-    return counts(meta.executePreparedBatch(handle, values));
+    return values;
   }
 
   private byte[] batchText(StatementHandle handle, WireInput request) throws SQLException {

@@ -220,6 +220,11 @@ final class MetaConnection {
     return statement;
   }
 
+  /** Whether the connection may have one more statement. */
+  boolean hasRoom() {
+    return statements.size() < limits.get().statements();
+  }
+
   int nextStatementId() {
     return nextStatement.getAndIncrement();
   }

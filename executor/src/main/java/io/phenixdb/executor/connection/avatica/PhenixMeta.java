@@ -159,10 +159,15 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   MetaStatement prepareOn(ConnectionHandle handle, String sql, KeyRequest keys)
       throws SQLException {
     MetaConnection connection = requireConnection(handle.id);
-    int id = connection.nextStatementId();
+    return prepareAs(connection, connection.nextStatementId(), new MetaStatement.Text(sql, keys));
+  }
+
+  /** Prepares a statement under an id that is not in use. */
+  MetaStatement prepareAs(MetaConnection connection, int id, MetaStatement.Text text)
+      throws SQLException {
     connection.lock(id);
     try {
-      return connection.addStatement(id, new MetaStatement.Text(sql, keys));
+      return connection.addStatement(id, text);
     } catch (RuntimeException e) {
       throw connection.failure(e);
     } finally {

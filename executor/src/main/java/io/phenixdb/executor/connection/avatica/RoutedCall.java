@@ -43,6 +43,12 @@ final class RoutedCall {
         : null;
   }
 
+  /** Whether the database is in a cluster, where a table may be distributed at any time. */
+  static boolean mayRoute(MetaConnection connection) {
+    return LocalSessions.of(connection.session()) instanceof EmbeddedSession
+        && connection.engine().shards().self() != null;
+  }
+
   /** Brings the node and the session up to what the client has seen, or refuses the request. */
   void admit(RouteRequest route) throws SQLException {
     engine.observeClock(route.clock());

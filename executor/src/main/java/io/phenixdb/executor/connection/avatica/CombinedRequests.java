@@ -1,0 +1,164 @@
+package io.phenixdb.executor.connection.avatica;
+
+import io.phenixdb.jdbc.spi.ExecutionOptions;
+import io.phenixdb.jdbc.wire.FrameProtocol;
+import io.phenixdb.jdbc.wire.ParameterCodec;
+import io.phenixdb.jdbc.wire.WireInput;
+import io.phenixdb.jdbc.wire.WireOutput;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.avatica.ConnectionPropertiesImpl;
+import org.apache.calcite.avatica.Meta.ConnectionHandle;
+import org.apache.calcite.avatica.Meta.StatementHandle;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the requests that do the work of several others in one round trip. Thread-safe. */
+final class CombinedRequests {
+  private final PhenixMeta meta;
+
+  CombinedRequests(PhenixMeta meta) {
+    this.meta = meta;
+  }
+
+  /** Answers {@link FrameProtocol.Operation#PREPARE_AS}. */
+  byte[] prepare(StatementHandle handle, WireInput request) throws SQLException {
+    MetaStatement.Text text = readText(request);
+    MetaConnection connection = meta.requireConnection(handle.connectionId);
+    MetaStatement known = connection.statement(handle.id);
+    if (known != null && known.isText()) {
+      throw inUse(handle);
+    }
+    MetaStatement statement = known == null ? meta.prepareAs(connection, handle.id, text) : known;
+    return FrameService.describe(statement, FrameService.ok()).toByteArray();
+  }
+
+  /** Answers {@link FrameProtocol.Operation#PREPARE_AND_EXECUTE}. */
+  byte[] prepareAndExecute(StatementHandle handle, WireInput request) throws SQLException {
+    MetaStatement.Text text = readText(request);
+    byte[] expected = request.getBytes();
+    ExecutionOptions options = FrameProtocol.readOptions(request);
+    List<@Nullable Object> values = ParameterCodec.readAll(request);
+    FrameService.readReassignment(meta, handle, request);
+    MetaConnection connection = meta.requireConnection(handle.connectionId);
+    if (connection.statement(handle.id) != null) {
+      throw inUse(handle);
+    }
+    if (!connection.hasRoom()) {
+      return notRun();
+    }
+    MetaStatement statement = meta.prepareAs(connection, handle.id, text);
+    boolean stays = false;
+    try {
+      if (!Arrays.equals(
+          expected,
+          FrameService.describe(statement, new WireOutput(expected.length)).toByteArray())) {
+        return notRun();
+      }
+      byte[] answer = FrameService.execute(statement, values, options);
+      stays = hasMoreFrames(statement);
+      return new WireOutput(answer.length + 1)
+          .putByte(FrameProtocol.OK)
+          .putBoolean(true)
+          .putRaw(answer, 1, answer.length - 1)
+          .toByteArray();
+    } finally {
+      if (!stays) {
+        connection.closeStatement(handle.id);
+      }
+    }
+  }
+
+  /**
+   * Answers {@link FrameProtocol.Operation#BATCH_WITH_ROWS}, with about one frame of rows at most.
+   */
+  byte[] batch(StatementHandle handle, WireInput request) throws SQLException {
+    ExecutionOptions options = FrameProtocol.readOptions(request);
+    List<List<@Nullable Object>> lists = FrameService.readLists(request);
+    FrameService.readReassignment(meta, handle, request);
+    MetaStatement statement = meta.requireStatement(handle);
+    ConnectionHandle connection = new ConnectionHandle(handle.connectionId);
+    boolean ownsTransaction = meta.commitsEachStatement(connection);
+    if (ownsTransaction) {
+      setAutoCommit(connection, false);
+    }
+    WireOutput response = FrameService.ok();
+    End end = End.FAILED;
+    try {
+      end = executeEach(statement, lists, options, response);
+    } finally {
+      if (ownsTransaction && end != End.PAUSED) {
+        endTransaction(connection, end == End.COMPLETE);
+      }
+    }
+    return response
+        .putBoolean(false)
+        .putBoolean(ownsTransaction && end == End.PAUSED)
+        .toByteArray();
+  }
+
+  private enum End {
+    COMPLETE,
+    FAILED,
+    PAUSED
+  }
+
+  private static End executeEach(
+      MetaStatement statement,
+      List<List<@Nullable Object>> lists,
+      ExecutionOptions options,
+      WireOutput response) {
+    for (List<@Nullable Object> values : lists) {
+      if (response.size() >= FrameService.FRAME_BYTES) {
+        return End.PAUSED;
+      }
+      byte[] answer;
+      try {
+        answer = FrameService.execute(statement, values, options);
+      } catch (SQLException e) {
+        response.putBoolean(true).putBytes(FrameProtocol.error(e));
+        return End.FAILED;
+      }
+      response.putBoolean(true).putBytes(answer);
+      if (hasMoreFrames(statement)) {
+        return End.PAUSED;
+      }
+    }
+    return End.COMPLETE;
+  }
+
+  private void endTransaction(ConnectionHandle connection, boolean commit) {
+    boolean committed = false;
+    try {
+      if (commit) {
+        meta.commit(connection);
+        committed = true;
+      }
+    } finally {
+      if (!committed) {
+        meta.rollback(connection);
+      }
+      setAutoCommit(connection, true);
+    }
+  }
+
+  private void setAutoCommit(ConnectionHandle connection, boolean on) {
+    meta.connectionSync(connection, new ConnectionPropertiesImpl().setAutoCommit(on));
+  }
+
+  private static boolean hasMoreFrames(MetaStatement statement) {
+    return statement.open() instanceof OpenResult open && !open.isClosed();
+  }
+
+  private static MetaStatement.Text readText(WireInput request) throws SQLException {
+    return new MetaStatement.Text(request.getText(), FrameProtocol.readKeys(request));
+  }
+
+  private static byte[] notRun() {
+    return FrameService.ok().putBoolean(false).toByteArray();
+  }
+
+  private static SQLException inUse(StatementHandle handle) {
+    return WireInput.malformed("second statement with the id " + handle.id);
+  }
+}
