@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function;
 
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.function.PreparedArguments.Entry;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.IntervalCodec;
 import io.phenixdb.executor.value.codec.NumericCodec;
@@ -15,21 +16,30 @@ import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of a call over one batch. An argument that is constant is held once. Positions are
  * rows of the batch; the caller has checked for NULL where a method does not say otherwise.
+ * Confined to one thread.
  */
 public final class Arguments {
   private final ColumnVector[] columns;
   private final int[] steps;
   private final EvaluationContext context;
+  private final PreparedArguments ofCall;
 
-  Arguments(ColumnVector[] columns, int[] steps, EvaluationContext context) {
+  /** By argument, what this batch has prepared last; null until the first. */
+  private @Nullable Entry @Nullable [] prepared;
+
+  /** By argument, the texts of constants; null until the first. */
+  private @Nullable String @Nullable [] constantTexts;
+
+  Arguments(
+      ColumnVector[] columns, int[] steps, EvaluationContext context, PreparedArguments ofCall) {
+    this.ofCall = ofCall;
     this.columns = columns;
     this.steps = steps;
     this.context = context;
@@ -83,26 +93,70 @@ public final class Arguments {
 
   /** A text argument; one of type CHAR without the blanks at its end. */
   public String string(int argument, int row) {
+    if (!constant(argument)) {
+      return decoded(argument, row);
+    }
+    if (constantTexts == null) {
+      constantTexts = new String[columns.length];
+    }
+    String text = constantTexts[argument];
+    if (text == null) {
+      text = decoded(argument, row);
+      constantTexts[argument] = text;
+    }
+    return text;
+  }
+
+  private String decoded(int argument, int row) {
     int start = start(argument, row);
     return new String(bytes(argument), start, end(argument, row) - start, StandardCharsets.UTF_8);
   }
 
-  /** What a text argument means for each row; a constant one is read once, when it is asked for. */
-  public <T> IntFunction<T> meaning(int argument, Function<String, T> reading) {
-    if (!constant(argument)) {
-      return row -> reading.apply(string(argument, row));
-    }
-    return new IntFunction<>() {
-      private @Nullable T known;
+  /**
+   * What a preparation makes of a text argument. It runs only when the text differs from the one
+   * before: once in the life of a plan for a literal, and once for each new value of a parameter.
+   */
+  public <T> T prepared(int argument, int row, Preparation.OfText<T> preparation) {
+    return preparedBytes(argument, row, preparation);
+  }
 
-      @Override
-      public T apply(int row) {
-        if (known == null) {
-          known = reading.apply(string(argument, row));
-        }
-        return known;
-      }
-    };
+  /** As {@link #prepared}, for a preparation that reads the bytes of the text. */
+  @SuppressWarnings("unchecked") // Equal preparations give one type.
+  public <T> T preparedBytes(int argument, int row, Preparation<T> preparation) {
+    if (prepared == null) {
+      prepared = new Entry[columns.length];
+    }
+    Entry entry = prepared[argument];
+    if (entry == null
+        || !entry.isBy(preparation)
+        || !(constant(argument)
+            || entry.isOf(bytes(argument), start(argument, row), end(argument, row)))) {
+      entry = prepare(argument, row, preparation, entry == null && preparation.isThreadSafe());
+      prepared[argument] = entry;
+    }
+    return (T) entry.value();
+  }
+
+  /**
+   * Only the first text of a batch is shared, so that varying texts do not make threads contend.
+   */
+  private Entry prepare(int argument, int row, Preparation<?> preparation, boolean shared) {
+    byte[] bytes = bytes(argument);
+    int start = start(argument, row);
+    int end = end(argument, row);
+    Entry known = shared ? ofCall.get(argument) : null;
+    if (known != null && known.isBy(preparation) && known.isOf(bytes, start, end)) {
+      return known;
+    }
+    byte[] text =
+        constant(argument) && end - start == bytes.length
+            ? bytes
+            : Arrays.copyOfRange(bytes, start, end);
+    Entry entry = new Entry(preparation, text, preparation.prepare(text));
+    if (shared) {
+      ofCall.put(argument, entry);
+    }
+    return entry;
   }
 
   /** A text argument as patterns see it: one of type CHAR with the blanks that fill it up. */

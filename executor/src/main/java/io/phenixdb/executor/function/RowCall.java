@@ -21,6 +21,7 @@ public final class RowCall implements Evaluator {
   private final DataType type;
   private final boolean strict;
   private final boolean constant;
+  private final PreparedArguments prepared = new PreparedArguments();
 
   /**
    * A call.
@@ -72,7 +73,7 @@ public final class RowCall implements Evaluator {
         return Columns.nulls(type, size);
       }
     }
-    Arguments values = new Arguments(columns, steps, context);
+    Arguments values = new Arguments(columns, steps, context, prepared);
     RowFunction open = function.open(values);
     ColumnVector all = strict && size > 1 ? open.applyToAll(type) : null;
     if (all != null) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.JsonbSyntax;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.TypeCodec;
 import io.phenixdb.executor.value.codec.ValueText;
@@ -137,6 +138,9 @@ interface Conversion {
   }
 
   private static Conversion toText(ColumnVector column, DataType to, EvaluationContext context) {
+    if (column.type().isCharacter() && to.equals(DataType.JSONB)) {
+      return toJsonb((BytesColumn) column, context);
+    }
     if (column.type().isCharacter() && to.kind() != TypeKind.JSON) {
       BytesColumn text = (BytesColumn) column;
       if (column.type().kind() == TypeKind.CHAR && to.kind() == TypeKind.VARCHAR) {
@@ -156,6 +160,19 @@ interface Conversion {
     }
     return (row, out) ->
         BoxedValues.append(out, CastText.parse(text(column, row, to, context), to, context.zone()));
+  }
+
+  /** What functions make of JSONB is mostly in order already, and is then only copied. */
+  private static Conversion toJsonb(BytesColumn texts, EvaluationContext context) {
+    return (row, out) -> {
+      byte[] json = texts.get(row);
+      BoxedValues.append(
+          out,
+          JsonbSyntax.matches(json, 0, json.length)
+              ? json
+              : CastText.parse(
+                  text(texts, row, DataType.JSONB, context), DataType.JSONB, context.zone()));
+    };
   }
 
   private static String text(ColumnVector column, int row, DataType to, EvaluationContext context) {

@@ -190,7 +190,7 @@ public final class DatetimeFunctions {
 
   private static RowFunction fullUnits(Arguments args) {
     return (row, out) -> {
-      DatetimeField field = DatetimeField.of(args.string(0, row));
+      DatetimeField field = args.prepared(0, row, DatetimeField::of);
       long from = finiteMicros(args, 1, row);
       long to = finiteMicros(args, 2, row);
       try {

@@ -34,7 +34,7 @@ final class DatetimeKernels {
   /** Arguments: field name, value. */
   static @Nullable LongColumn extract(Arguments args, DataType type) {
     long[] values = type.layout() == Layout.LONG ? localMicros(args) : null;
-    if (values == null || !extract(DatetimeField.of(args.string(0, 0)), values)) {
+    if (values == null || !extract(args.prepared(0, 0, DatetimeField::of), values)) {
       return null;
     }
     long unit = Decimals.power(Decimals.scale(type));
@@ -75,7 +75,7 @@ final class DatetimeKernels {
     if (values == null) {
       return null;
     }
-    DatetimeField field = DatetimeField.of(args.string(0, 0));
+    DatetimeField field = args.prepared(0, 0, DatetimeField::of);
     long unit = field.micros();
     if (unit > 0) {
       for (int row = 0; row < values.length; row++) {

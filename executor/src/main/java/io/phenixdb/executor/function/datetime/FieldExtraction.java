@@ -20,7 +20,6 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
-import java.util.function.IntFunction;
 
 /** EXTRACT. */
 final class FieldExtraction {
@@ -32,9 +31,9 @@ final class FieldExtraction {
   private FieldExtraction() {}
 
   static RowFunction extract(Arguments args) {
-    IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
+
     return (row, out) -> {
-      DatetimeField field = fields.apply(row);
+      DatetimeField field = args.prepared(0, row, DatetimeField::of);
       if (IntervalCodec.isInterval(args.type(1))) {
         append(out, ofInterval(field, args.interval(1, row), args.type(1)));
         return;

@@ -59,7 +59,8 @@ final class TimeBuckets {
         && args.type(1).kind() != TypeKind.TIME) {
       return even(args);
     }
-    IntFunction<ZoneId> zones = zoned ? args.meaning(2, TimeZones::require) : row -> ZoneOffset.UTC;
+    IntFunction<ZoneId> zones =
+        zoned ? row -> args.prepared(2, row, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
       boolean months = isMonths(args, 0, row);
       long width = width(args, 0, row);
@@ -140,7 +141,7 @@ final class TimeBuckets {
   static RowFunction between(Arguments args) {
 
     IntFunction<ZoneId> zones =
-        args.count() > 3 ? args.meaning(3, TimeZones::require) : row -> ZoneOffset.UTC;
+        args.count() > 3 ? row -> args.prepared(3, row, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
       boolean months = isMonths(args, 2, row);
       long origin = args.type(2).isNumeric() ? 0 : defaultOrigin(args, months);

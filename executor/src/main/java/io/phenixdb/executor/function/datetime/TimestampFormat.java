@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A format of dates and times as PostgreSQL's to_char and to_timestamp take it: fields, each with
@@ -11,7 +12,7 @@ import java.util.Set;
  *
  * @param exact whether FX makes each character between fields stand for exactly one
  */
-record TimestampFormat(List<Part> parts, boolean exact) {
+public record TimestampFormat(String text, List<Part> parts, boolean exact) {
   /** Longest first, so that a field is not taken for a shorter one. */
   private static final List<String> FIELDS =
       List.of(
@@ -24,7 +25,7 @@ record TimestampFormat(List<Part> parts, boolean exact) {
   private static final Set<String> NAMES = Set.of("MONTH", "MON", "DAY", "DY");
 
   /** A part of a format. */
-  sealed interface Part {}
+  public sealed interface Part {}
 
   /**
    * A field.
@@ -39,7 +40,8 @@ record TimestampFormat(List<Part> parts, boolean exact) {
   /** Text; between quotes it is no separator. */
   record Literal(String text, boolean quoted) implements Part {}
 
-  static TimestampFormat of(String format) {
+  /** Parses a format. */
+  public static TimestampFormat of(String format) {
     List<Part> parts = new ArrayList<>();
     boolean padded = true;
     boolean exact = false;
@@ -75,7 +77,13 @@ record TimestampFormat(List<Part> parts, boolean exact) {
         at += escaped ? 2 : 1;
       }
     }
-    return new TimestampFormat(List.copyOf(parts), exact);
+    return new TimestampFormat(format, List.copyOf(parts), exact);
+  }
+
+  /** The names of the fields that match a regular expression. */
+  static Set<String> fields(String expression) {
+    return Set.copyOf(
+        FIELDS.stream().filter(Pattern.compile(expression).asMatchPredicate()).toList());
   }
 
   private static String fieldAt(String format, int at) {

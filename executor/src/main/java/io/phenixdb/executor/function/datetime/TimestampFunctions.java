@@ -28,7 +28,7 @@ final class TimestampFunctions {
   static RowFunction toDate(Arguments args) {
     return (row, out) ->
         out.appendLong(
-            TimestampPattern.parse(args.string(0, row), args.string(1, row))
+            TimestampPattern.parse(args.string(0, row), args.prepared(1, row, TimestampFormat::of))
                 .local()
                 .toLocalDate()
                 .toEpochDay());
@@ -79,7 +79,7 @@ final class TimestampFunctions {
   /** The zone that the first argument names, or the distance to UTC that it is. */
   private static ZoneId zone(Arguments args, int row) {
     if (!IntervalCodec.isInterval(args.type(0))) {
-      return TimeZones.require(args.string(0, row));
+      return args.prepared(0, row, TimeZones::require);
     }
     long seconds =
         IntervalArithmetic.fixedMicros(args.interval(0, row), "the offset of a time zone")
@@ -129,7 +129,7 @@ final class TimestampFunctions {
     return (row, out) -> {
       if (text) {
         TimestampPattern.Moment moment =
-            TimestampPattern.parse(args.string(0, row), args.string(1, row));
+            TimestampPattern.parse(args.string(0, row), args.prepared(1, row, TimestampFormat::of));
         ZoneId zone = moment.offset() == null ? args.context().zone() : moment.offset();
         out.appendLong(DateTimes.toUtc(DateTimes.micros(moment.local()), zone));
       } else {

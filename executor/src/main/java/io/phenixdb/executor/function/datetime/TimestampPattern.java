@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,13 @@ final class TimestampPattern {
   private static final List<String> DAYS = names(DayOfWeek.values());
 
   /** The fields of the two calendars, which a format cannot mix. */
-  private static final Pattern ISO_FIELDS = Pattern.compile("I.*");
+  private static final Set<String> ISO_FIELDS = TimestampFormat.fields("I.*");
 
-  private static final Pattern GREGORIAN_FIELDS = Pattern.compile("Y.*|D+|W+|MM|MON.*|RM");
+  private static final Set<String> GREGORIAN_FIELDS =
+      TimestampFormat.fields("Y.*|D+|W+|MM|MON.*|RM");
 
-  private static final Pattern WORD_FIELDS = Pattern.compile("MON.*|DA?Y|RM|[ABP].*|TZH?|OF");
+  private static final Set<String> WORD_FIELDS =
+      TimestampFormat.fields("MON.*|DA?Y|RM|[ABP].*|TZH?|OF");
   private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
   private static final int MAX_DIGITS = 9;
 
@@ -46,7 +49,7 @@ final class TimestampPattern {
   private static final int MAX_OFFSET_HOURS = 15;
 
   private final String text;
-  private final String format;
+  private final TimestampFormat format;
   private int at;
 
   /** The numbers that were read, by their fields; those of one meaning share a name. */
@@ -73,7 +76,7 @@ final class TimestampPattern {
   /** The precision to which FF1 to FF5 round the fraction. */
   private int unitMicros = 1;
 
-  private TimestampPattern(String text, String format) {
+  private TimestampPattern(String text, TimestampFormat format) {
     this.text = text;
     this.format = format;
   }
@@ -86,16 +89,16 @@ final class TimestampPattern {
   record Moment(LocalDateTime local, @Nullable ZoneOffset offset) {}
 
   /** The moment that a text names; 22007 when it does not fit the format, 22008 for no moment. */
-  static Moment parse(String text, String format) {
+  static Moment parse(String text, TimestampFormat format) {
     return new TimestampPattern(text, format).parse();
   }
 
   private Moment parse() {
-    TimestampFormat whole = TimestampFormat.of(format);
-    List<TimestampFormat.Part> parts = whole.parts();
+
+    List<TimestampFormat.Part> parts = format.parts();
     // Fields after the end of the text keep their defaults.
     for (int i = 0; i < parts.size() && at < text.length(); i++) {
-      if (!whole.exact() && (i == 0 || parts.get(i) instanceof TimestampFormat.Field)) {
+      if (!format.exact() && (i == 0 || parts.get(i) instanceof TimestampFormat.Field)) {
         surplus += skipBlanks();
       }
       switch (parts.get(i)) {
@@ -105,17 +108,17 @@ final class TimestampPattern {
               !field.padded() || !field.suffix().isEmpty() || last || !isNumber(parts.get(i + 1));
           read(field);
           at = Math.min(text.length(), at + field.suffix().length());
-          surplus = whole.exact() ? 0 : skipBlanks();
+          surplus = format.exact() ? 0 : skipBlanks();
         }
         case TimestampFormat.Literal literal ->
             literal
                 .text()
                 .chars()
-                .forEach(c -> skip(!literal.quoted() && !whole.exact() && isSeparator(c)));
+                .forEach(c -> skip(!literal.quoted() && !format.exact() && isSeparator(c)));
       }
     }
     if (iso && gregorian) {
-      throw invalid("the format '" + format + "' mixes Gregorian and ISO week dates");
+      throw invalid("the format '" + format.text() + "' mixes Gregorian and ISO week dates");
     }
     try {
       LocalTime time = time();
@@ -129,7 +132,7 @@ final class TimestampPattern {
 
   private static boolean isNumber(TimestampFormat.Part part) {
     return switch (part) {
-      case TimestampFormat.Field field -> !WORD_FIELDS.matcher(field.name()).matches();
+      case TimestampFormat.Field field -> !WORD_FIELDS.contains(field.name());
       case TimestampFormat.Literal(String text, _) ->
           !text.isEmpty() && Character.isDigit(text.charAt(0));
     };
@@ -182,7 +185,7 @@ final class TimestampPattern {
     int day = number("W", 0) == 0 ? number("DD", date.getDayOfMonth()) : number("W", 0) * 7 - 6;
     if (dayOfYear != 0 && (month <= 1 || day <= 1)) {
       if (date.getYear() == 0 && number("BC", 0) == 0) {
-        throw invalid("the format '" + format + "' needs a year for the day of the year");
+        throw invalid("the format '" + format.text() + "' needs a year for the day of the year");
       }
       if (iso) {
         return firstMonday.plusDays(dayOfYear - 1L);
@@ -245,8 +248,8 @@ final class TimestampPattern {
 
   private void read(TimestampFormat.Field field) {
     String name = field.name();
-    iso |= ISO_FIELDS.matcher(name).matches();
-    gregorian |= GREGORIAN_FIELDS.matcher(name).matches();
+    iso |= ISO_FIELDS.contains(name);
+    gregorian |= GREGORIAN_FIELDS.contains(name);
     switch (name) {
       case "YYYY", "IYYY", "YYY", "IYY", "YY", "IY", "Y", "I" -> {
         int year = integer(name.length(), name);
@@ -374,6 +377,6 @@ final class TimestampPattern {
   private DatabaseException misfit(String wanted) {
     return invalid(
         "'%s' does not fit the format '%s': %s expected at character %s"
-            .formatted(text, format, wanted, at + 1));
+            .formatted(text, format.text(), wanted, at + 1));
   }
 }

@@ -30,9 +30,9 @@ public final class TimestampText {
    *
    * @param zone of the moment, or null when it has none
    */
-  public static String of(LocalDateTime moment, @Nullable ZoneId zone, String format) {
+  public static String of(LocalDateTime moment, @Nullable ZoneId zone, TimestampFormat format) {
     StringBuilder out = new StringBuilder();
-    for (TimestampFormat.Part part : TimestampFormat.of(format).parts()) {
+    for (TimestampFormat.Part part : format.parts()) {
       switch (part) {
         case TimestampFormat.Literal literal -> out.append(literal.text());
         case TimestampFormat.Field field -> append(out, field, field(moment, zone, field));
@@ -42,9 +42,9 @@ public final class TimestampText {
   }
 
   /** An interval in a format of numbers alone; 22007 for names and parts of a calendar. */
-  public static String ofInterval(Interval interval, String format) {
+  public static String ofInterval(Interval interval, TimestampFormat format) {
     StringBuilder out = new StringBuilder();
-    for (TimestampFormat.Part part : TimestampFormat.of(format).parts()) {
+    for (TimestampFormat.Part part : format.parts()) {
       switch (part) {
         case TimestampFormat.Literal literal -> out.append(literal.text());
         case TimestampFormat.Field field -> append(out, field, intervalField(interval, field));

@@ -20,7 +20,7 @@ public final class Truncation {
   private Truncation() {}
 
   static RowFunction truncate(Arguments args) {
-    IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
+    IntFunction<DatetimeField> fields = row -> args.prepared(0, row, DatetimeField::of);
     TypeKind kind = args.type(1).kind();
     if (IntervalCodec.isInterval(args.type(1))) {
       return (row, out) ->
@@ -28,7 +28,7 @@ public final class Truncation {
     }
     ZoneId sessionZone = args.context().zone();
     IntFunction<ZoneId> zones =
-        args.count() > 2 ? args.meaning(2, TimeZones::require) : row -> sessionZone;
+        args.count() > 2 ? row -> args.prepared(2, row, TimeZones::require) : row -> sessionZone;
     RowFunction rows =
         (row, out) -> {
           DatetimeField field = fields.apply(row);
@@ -48,7 +48,7 @@ public final class Truncation {
 
   /** Arguments: field name, value; the first start of the field's unit that is not before it. */
   public static long ceiling(Arguments args, int row) {
-    DatetimeField field = DatetimeField.of(args.string(0, row));
+    DatetimeField field = args.prepared(0, row, DatetimeField::of);
     TypeKind kind = args.type(1).kind();
     long value = args.longAt(1, row);
     ZoneId zone = kind == TypeKind.TIMESTAMP_TZ ? args.context().zone() : ZoneOffset.UTC;

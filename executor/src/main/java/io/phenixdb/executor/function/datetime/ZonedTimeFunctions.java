@@ -35,7 +35,7 @@ public final class ZonedTimeFunctions {
 
   private static byte[] inZone(Arguments args, int row) {
     ZoneOffset offset =
-        TimeZones.require(args.string(0, row))
+        args.prepared(0, row, TimeZones::require)
             .getRules()
             .getOffset(args.context().statementStart());
     return ZonedTime.at(ZonedTime.decode(args.value(1, row)).utcMicros(), offset)

@@ -1,51 +1,76 @@
 package io.phenixdb.executor.function.json;
 
+import static io.phenixdb.executor.function.json.JsonBytes.NONE;
+
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.codec.CanonicalJson;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
-import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
-/** Functions that take JSON apart: members, elements, paths, keys, types; and containment. */
+/** Functions that take JSON apart: members, elements, paths, keys and types. */
 final class JsonAccess {
+  private static final Pattern POSITION = Pattern.compile("-?[0-9]{1,9}");
+
+  /** For more names than this, one pass over a document replaces a search for each. */
+  private static final int MAX_SEARCHES = 8;
+
   private JsonAccess() {}
 
   static RowFunction field(Arguments args) {
-    return (row, out) -> append(out, field(args, row), false);
+    return (row, out) -> {
+      JsonBytes document = JsonBytes.of(args, 0, row);
+      document.appendJson(field(document, args, row), out);
+    };
   }
 
   static RowFunction fieldText(Arguments args) {
-    return (row, out) -> append(out, field(args, row), true);
+    return (row, out) -> {
+      JsonBytes document = JsonBytes.of(args, 0, row);
+      document.appendText(field(document, args, row), out);
+    };
   }
 
   static RowFunction path(Arguments args) {
-    return (row, out) -> append(out, path(args, row), false);
+    return (row, out) -> {
+      JsonBytes document = JsonBytes.of(args, 0, row);
+      document.appendJson(path(document, args, row), out);
+    };
   }
 
   static RowFunction pathText(Arguments args) {
-    return (row, out) -> append(out, path(args, row), true);
+    return (row, out) -> {
+      JsonBytes document = JsonBytes.of(args, 0, row);
+      document.appendText(path(document, args, row), out);
+    };
   }
 
   static RowFunction arrayLength(Arguments args) {
-    return (row, out) -> out.appendLong(elements(reader(args, row), "an array").size());
+    return (row, out) -> {
+      JsonBytes array = require('[', args, row);
+      JsonDirectory directory = JsonDirectory.of(args, row);
+      out.appendLong(directory == null ? array.length(array.root()) : directory.length());
+    };
   }
 
   static RowFunction typeOf(Arguments args) {
-    return (row, out) -> out.appendString(typeOf(reader(args, row)));
+    return (row, out) -> {
+      JsonBytes document = JsonBytes.of(args, 0, row);
+      out.appendString(typeOf(document.kind(document.root())));
+    };
   }
 
   static RowFunction keys(Arguments args) {
@@ -56,20 +81,50 @@ final class JsonAccess {
     return (row, out) -> keys(args, row, new TreeSet<>(CanonicalJson.ORDER), out);
   }
 
-  static RowFunction contains(Arguments args) {
-    return (row, out) ->
-        out.appendLong(JsonContainment.contains(args.string(0, row), args.string(1, row)) ? 1 : 0);
+  static RowFunction hasKey(Arguments args) {
+    return (row, out) -> {
+      JsonBytes document = JsonBytes.of(args, 0, row);
+      boolean has =
+          document.kind(document.root()) == '{'
+              ? field(document, args, row) != NONE
+              : has(document, args.bytes(1), args.start(1, row), args.end(1, row));
+      out.appendLong(has ? 1 : 0);
+    };
   }
 
   static RowFunction hasAnyKey(Arguments args) {
-    return (row, out) ->
-        out.appendLong(
-            Collections.disjoint(names(args, row), JsonEditing.steps(args, row)) ? 0 : 1);
+    return (row, out) -> out.appendLong(hasKeys(args, row, false) ? 1 : 0);
   }
 
   static RowFunction hasAllKeys(Arguments args) {
-    return (row, out) ->
-        out.appendLong(names(args, row).containsAll(JsonEditing.steps(args, row)) ? 1 : 0);
+    return (row, out) -> out.appendLong(hasKeys(args, row, true) ? 1 : 0);
+  }
+
+  private static boolean hasKeys(Arguments args, int row, boolean all) {
+    List<String> wanted = JsonEditing.steps(args, row);
+    Set<String> names = wanted.size() > MAX_SEARCHES ? names(args, row) : null;
+    JsonBytes document = JsonBytes.of(args, 0, row);
+    for (String name : wanted) {
+      byte[] utf8 = name.getBytes(StandardCharsets.UTF_8);
+      if ((names == null ? has(document, utf8, 0, utf8.length) : names.contains(name)) != all) {
+        return !all;
+      }
+    }
+    return all;
+  }
+
+  /** Whether a text is among the {@link #names} of a document. */
+  private static boolean has(JsonBytes document, byte[] text, int from, int to) {
+    int root = document.root();
+    if (document.kind(root) != '[') {
+      return document.member(root, text, from, to) != NONE
+          || document.isString(root, text, from, to);
+    }
+    int at = document.first(root);
+    while (at != NONE && !document.isString(at, text, from, to)) {
+      at = document.next(at);
+    }
+    return at != NONE;
   }
 
   /** The names of an object's members, the texts in an array, or a text itself. */
@@ -87,118 +142,75 @@ final class JsonAccess {
     return names;
   }
 
-  private static JsonText reader(Arguments args, int row) {
-    return new JsonText(args.string(0, row).strip());
+  private static int field(JsonBytes document, Arguments args, int row) {
+    int root = document.root();
+    char kind = document.kind(root);
+    if (args.type(1).isCharacter()) {
+      return kind == '{' && JsonDirectory.of(args, row) instanceof JsonDirectory directory
+          ? directory.member(document, args.string(1, row))
+          : document.member(root, args.bytes(1), args.start(1, row), args.end(1, row));
+    }
+    long index = args.longAt(1, row);
+    if (kind != '[') {
+      // A value that is neither array nor object is taken for an array of one element.
+      return kind != '{' && (index == 0 || index == -1) ? root : NONE;
+    }
+    return JsonDirectory.of(args, row) instanceof JsonDirectory directory
+        ? directory.element(document, index)
+        : document.element(root, index);
   }
 
-  private static void append(ColumnBuilder out, @Nullable String value, boolean text) {
-    out.appendStringOrNull(value == null || !text ? value : text(value));
-  }
-
-  /** A value as text: a string without its quotes, null for JSON's null. */
-  static @Nullable String text(String value) {
-    return value.equals("null")
-        ? null
-        : value.charAt(0) == '"' ? new JsonText(value).string(0) : value;
-  }
-
-  private static @Nullable String field(Arguments args, int row) {
-    JsonText reader = reader(args, row);
-    return args.type(1).isCharacter()
-        ? member(reader, args.string(1, row))
-        : element(reader, args.longAt(1, row));
-  }
-
-  private static @Nullable String path(Arguments args, int row) {
-    ColumnVector steps = args.arrays(1).elements();
+  private static int path(JsonBytes document, Arguments args, int row) {
+    int[] offsets = args.arrays(1).offsets();
     int at = args.position(1, row);
-    String value = reader(args, row).text();
-    for (int i = args.arrays(1).offsets()[at];
-        value != null && i < args.arrays(1).offsets()[at + 1];
-        i++) {
-      if (steps.isNull(i)) {
-        return null;
+    int value = document.root();
+    for (int i = offsets[at]; value != NONE && i < offsets[at + 1]; i++) {
+      if (args.arrays(1).elements().isNull(i)) {
+        return NONE;
       }
-      String step = ((BytesColumn) steps).string(i);
-      JsonText reader = new JsonText(value);
+      BytesColumn steps = (BytesColumn) args.arrays(1).elements();
       value =
-          reader.at(0) == '[' && step.matches("-?[0-9]{1,9}")
-              ? element(reader, Long.parseLong(step))
-              : member(reader, step);
+          document.kind(value) == '[' && POSITION.matcher(steps.string(i)).matches()
+              ? document.element(value, Long.parseLong(steps.string(i)))
+              : document.member(value, steps.bytes(), steps.offsets()[i], steps.keyEnd(i));
     }
     return value;
   }
 
-  /** The value of a member, the last one of its name; null when there is none. */
-  private static @Nullable String member(JsonText reader, String name) {
-    String[] found = {null};
-    if (reader.at(0) == '{') {
-      JsonPath.members(
-          reader,
-          0,
-          (key, start) -> {
-            if (key.equals(name)) {
-              found[0] = reader.text().substring(start, reader.skipValue(start));
-            }
-          });
-    }
-    return found[0];
-  }
-
-  private static @Nullable String element(JsonText reader, long index) {
-    if (reader.at(0) != '[') {
-      // A value that is neither array nor object is taken for an array of one element.
-      return reader.at(0) != '{' && (index == 0 || index == -1) ? reader.text() : null;
-    }
-    List<Integer> starts = JsonPath.elements(reader, 0);
-    long at = index < 0 ? starts.size() + index : index;
-    if (at < 0 || at >= starts.size()) {
-      return null;
-    }
-    int start = starts.get((int) at);
-    return reader.text().substring(start, reader.skipValue(start));
-  }
-
-  static List<String> elements(JsonText reader, String wanted) {
-    if (reader.at(0) != '[') {
-      throw mismatch(wanted, reader);
-    }
-    List<String> values = new ArrayList<>();
-    for (int start : JsonPath.elements(reader, 0)) {
-      values.add(reader.text().substring(start, reader.skipValue(start)));
-    }
-    return values;
-  }
-
   static void elements(Arguments args, int row, boolean text, ColumnBuilder out) {
-    for (String value : elements(reader(args, row), "an array")) {
-      append(out.elements(), value, text);
+    JsonBytes array = require('[', args, row);
+    for (int at = array.first(array.root()); at != NONE; at = array.next(at)) {
+      if (text) {
+        array.appendText(at, out.elements());
+      } else {
+        array.appendJson(at, out.elements());
+      }
     }
     out.endArray();
   }
 
   private static void keys(Arguments args, int row, Collection<String> keys, ColumnBuilder out) {
-    JsonPath.members(object(args, row), 0, (key, start) -> keys.add(key));
+    JsonBytes object = require('{', args, row);
+    for (int at = object.first(object.root()); at != NONE; at = object.next(object.valueOf(at))) {
+      keys.add(object.string(at));
+    }
     keys.forEach(key -> out.elements().appendString(key));
     out.endArray();
   }
 
+  /** Each member as an array of its name and its value, which is JSONB if the object is. */
   static void members(Arguments args, int row, ColumnBuilder out) {
-    JsonText reader = object(args, row);
-    JsonPath.members(
-        reader,
-        0,
-        (key, start) -> {
-          StringBuilder pair = new StringBuilder("[");
-          JsonText.quote(pair, key);
-          pair.append(',').append(reader.text(), start, reader.skipValue(start));
-          out.elements().appendString(pair.append(']').toString());
-        });
+    JsonBytes object = require('{', args, row);
+    for (int at = object.first(object.root()); at != NONE; at = object.next(object.valueOf(at))) {
+      out.elements()
+          .appendString("[" + object.json(at) + ", " + object.json(object.valueOf(at)) + "]");
+    }
     out.endArray();
   }
 
   static void lastValues(Arguments args, int row, ColumnBuilder out) {
-    JsonText reader = object(args, row);
+    JsonBytes given = require('{', args, row);
+    JsonText reader = new JsonText(given.json(given.root()));
     Map<String, Integer> last = new HashMap<>();
     JsonPath.members(reader, 0, last::put);
     StringBuilder object = new StringBuilder("{");
@@ -213,12 +225,16 @@ final class JsonAccess {
     out.appendString(object.append('}').toString());
   }
 
-  private static JsonText object(Arguments args, int row) {
-    JsonText reader = reader(args, row);
-    if (reader.at(0) != '{') {
-      throw mismatch("an object", reader);
+  /** The first argument; 22023 unless its type is the one that a character begins. */
+  private static JsonBytes require(char kind, Arguments args, int row) {
+    JsonBytes document = JsonBytes.of(args, 0, row);
+    char given = document.kind(document.root());
+    if (given != kind) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "the JSON value is no " + typeOf(kind) + " but of type " + typeOf(given));
     }
-    return reader;
+    return document;
   }
 
   static String typeOf(JsonText reader) {
@@ -235,14 +251,5 @@ final class JsonAccess {
       case 'n' -> "null";
       default -> "number";
     };
-  }
-
-  private static DatabaseException mismatch(String wanted, JsonText reader) {
-    return new DatabaseException(
-        SqlState.INVALID_ARGUMENT,
-        "the JSON value is no "
-            + wanted.substring(wanted.indexOf(' ') + 1)
-            + " but of type "
-            + typeOf(reader));
   }
 }

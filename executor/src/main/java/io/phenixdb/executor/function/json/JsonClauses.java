@@ -67,7 +67,7 @@ public final class JsonClauses {
     if (args.isNull(0, row) || args.isNull(1, row)) {
       return null;
     }
-    JsonPath path = PathParser.parse(args.string(1, row));
+    JsonPath path = args.prepared(1, row, PathParser::parse);
     try {
       List<JsonItem> items = items(args, args.string(0, row), path);
       if (items.size() > 1 || items.stream().anyMatch(item -> item.isArray() || item.isObject())) {
@@ -93,7 +93,7 @@ public final class JsonClauses {
 
   /** JSON_QUERY. */
   public static @Nullable String query(Arguments args, int row) {
-    JsonPath path = PathParser.parse(args.string(1, row));
+    JsonPath path = args.prepared(1, row, PathParser::parse);
     String wrapper = args.string(2, row);
     try {
       List<JsonItem> items = items(args, args.string(0, row), path);
@@ -120,7 +120,7 @@ public final class JsonClauses {
 
   /** JSON_EXISTS. */
   public static @Nullable Boolean exists(Arguments args, int row) {
-    JsonPath path = PathParser.parse(args.string(1, row));
+    JsonPath path = args.prepared(1, row, PathParser::parse);
     try {
       return !items(args, args.string(0, row), path).isEmpty();
     } catch (DatabaseException e) {

@@ -1,7 +1,11 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.value.codec.JsonText;
+import static io.phenixdb.executor.function.json.JsonBytes.NONE;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,57 +16,132 @@ import java.util.Map;
  * scalar), scalars hold what equals them.
  */
 final class JsonContainment {
+  /** For more wanted members than this, one pass over an object replaces a search for each. */
+  private static final int MAX_SEARCHES = 8;
+
   private JsonContainment() {}
 
-  static boolean contains(String left, String right) {
-    JsonText outer = new JsonText(left.strip());
-    JsonText inner = new JsonText(right.strip());
-    boolean element = outer.at(0) == '[' && inner.at(0) != '[' && inner.at(0) != '{';
-    return element
-        ? anyContains(values(outer), inner.text())
-        : containsValue(outer.text(), inner.text());
-  }
+  /** The prepared form of the value that must be contained. Immutable. */
+  private sealed interface Wanted {
+    boolean isIn(JsonBytes document, int value);
 
-  private static boolean containsValue(String left, String right) {
-    JsonText outer = new JsonText(left);
-    JsonText inner = new JsonText(right);
-    char kind = inner.at(0);
-    if (kind == '{' && outer.at(0) == '{') {
-      Map<String, String> members = JsonEditing.members(outer);
-      return JsonEditing.members(inner).entrySet().stream()
-          .allMatch(member -> {
-            String value = members.get(member.getKey());
-            return value != null && containsValue(value, member.getValue());
-          });
-    }
-    if (kind == '[' && outer.at(0) == '[') {
-      List<String> values = values(outer);
-      return values(inner).stream().allMatch(value -> anyContains(values, value));
-    }
-    return kind != '{' && kind != '[' && equalScalars(outer, inner);
-  }
-
-  private static boolean anyContains(List<String> values, String wanted) {
-    return values.stream().anyMatch(value -> containsValue(value, wanted));
-  }
-
-  private static boolean equalScalars(JsonText left, JsonText right) {
-    String type = JsonAccess.typeOf(right);
-    if (!type.equals(JsonAccess.typeOf(left))) {
+    default boolean isInElementOf(JsonBytes document, int array) {
+      for (int at = document.first(array); at != NONE; at = document.next(at)) {
+        if (isIn(document, at)) {
+          return true;
+        }
+      }
       return false;
     }
-    return switch (type) {
-      case "string" -> left.string(0).equals(right.string(0));
-      case "number" -> new BigDecimal(left.text()).compareTo(new BigDecimal(right.text())) == 0;
-      default -> left.text().equals(right.text());
+  }
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Member(String name, byte[] utf8, Wanted value) {}
+
+  private record Members(List<Member> members) implements Wanted {
+    @Override
+    public boolean isIn(JsonBytes document, int value) {
+      if (document.kind(value) != '{') {
+        return false;
+      }
+      Map<String, Integer> all = members.size() > MAX_SEARCHES ? document.members(value) : null;
+      for (Member member : members) {
+        int found =
+            all == null
+                ? document.member(value, member.utf8, 0, member.utf8.length)
+                : all.getOrDefault(member.name, NONE);
+        if (found == NONE || !member.value.isIn(document, found)) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
+  private record Elements(List<Wanted> elements) implements Wanted {
+    @Override
+    public boolean isIn(JsonBytes document, int value) {
+      boolean holds = document.kind(value) == '[';
+      for (int i = 0; holds && i < elements.size(); i++) {
+        holds = elements.get(i).isInElementOf(document, value);
+      }
+      return holds;
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Text(byte[] utf8) implements Wanted {
+    @Override
+    public boolean isIn(JsonBytes document, int value) {
+      return document.isString(value, utf8, 0, utf8.length);
+    }
+  }
+
+  /** A number, a truth value or null. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Word(String json, byte[] utf8) implements Wanted {
+    @Override
+    public boolean isIn(JsonBytes document, int value) {
+      return isNumber(document.kind(value)) && isNumber(json.charAt(0))
+          ? document.isWritten(value, utf8)
+              || new BigDecimal(document.json(value)).compareTo(new BigDecimal(json)) == 0
+          : document.kind(value) == json.charAt(0);
+    }
+
+    private static boolean isNumber(char first) {
+      return first == '-' || (first >= '0' && first <= '9');
+    }
+  }
+
+  /** Whether one argument holds another. */
+  static RowFunction of(Arguments args, int outer, int inner) {
+    return (row, out) -> {
+      Wanted wanted = args.preparedBytes(inner, row, JsonContainment::wanted);
+      JsonBytes document = JsonBytes.of(args, outer, row);
+      boolean element =
+          document.kind(document.root()) == '['
+              && (wanted instanceof Text || wanted instanceof Word);
+      boolean holds =
+          element
+              ? wanted.isInElementOf(document, document.root())
+              : wanted.isIn(document, document.root());
+      out.appendLong(holds ? 1 : 0);
     };
   }
 
-  static List<String> values(JsonText reader) {
-    List<String> values = new ArrayList<>();
-    for (int start : JsonPath.elements(reader, 0)) {
-      values.add(reader.text().substring(start, reader.skipValue(start)));
+  private static Wanted wanted(byte[] json) {
+    JsonBytes document = new JsonBytes(json, 0, json.length, false);
+    return wanted(document, document.root());
+  }
+
+  private static Wanted wanted(JsonBytes document, int value) {
+    switch (document.kind(value)) {
+      case '{' -> {
+        List<Member> members = new ArrayList<>();
+        for (Map.Entry<String, Integer> member : document.members(value).entrySet()) {
+          String name = member.getKey();
+          members.add(new Member(name, utf8(name), wanted(document, member.getValue())));
+        }
+        return new Members(members);
+      }
+      case '[' -> {
+        List<Wanted> elements = new ArrayList<>();
+        for (int at = document.first(value); at != NONE; at = document.next(at)) {
+          elements.add(wanted(document, at));
+        }
+        return new Elements(elements);
+      }
+      case '"' -> {
+        return new Text(utf8(document.string(value)));
+      }
+      default -> {
+        String json = document.json(value);
+        return new Word(json, utf8(json));
+      }
     }
-    return values;
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -86,7 +86,7 @@ public final class JsonDocuments {
   }
 
   private static List<JsonItem> at(Arguments args, String document, int path, int row) {
-    return JsonClauses.items(args, document, PathParser.parse(args.string(path, row)));
+    return JsonClauses.items(args, document, args.prepared(path, row, PathParser::parse));
   }
 
   /** JSON_TYPE. */

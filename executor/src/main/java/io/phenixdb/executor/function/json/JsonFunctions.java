@@ -17,7 +17,7 @@ public final class JsonFunctions {
       case JSON_FIELD_TEXT -> JsonAccess::fieldText;
       case JSON_PATH -> JsonAccess::path;
       case JSON_PATH_TEXT -> JsonAccess::pathText;
-      case JSON_CONTAINS -> JsonAccess::contains;
+      case JSON_CONTAINS -> args -> JsonContainment.of(args, 0, 1);
       case JSON_ARRAY_LENGTH -> JsonAccess::arrayLength;
       case JSON_TYPEOF -> JsonAccess::typeOf;
       case TO_JSON -> JsonBuilding::json;
@@ -30,11 +30,7 @@ public final class JsonFunctions {
       case JSON_ARRAY_OF -> args -> (row, out) -> JsonBuilding.arrayOf(args, row, out);
       case JSON_OBJECT_OF -> args -> (row, out) -> JsonBuilding.objectOf(args, row, out);
       case JSON_PATH_ROWS -> args -> new PathFunctions(args, false)::rows;
-      case JSON_CONTAINED ->
-          args ->
-              (row, out) ->
-                  out.appendLong(
-                      JsonContainment.contains(args.string(1, row), args.string(0, row)) ? 1 : 0);
+      case JSON_CONTAINED -> args -> JsonContainment.of(args, 1, 0);
       case JSON_SUBSCRIPT -> JsonSubscripts::read;
       case JSON_ASSIGN -> JsonSubscripts::assign;
       case JSON_SET_LAX -> JsonEditing::setLax;
@@ -55,10 +51,7 @@ public final class JsonFunctions {
                       JsonRemoval.withoutNulls(
                           args.string(0, row), args.count() > 1 && args.longAt(1, row) != 0));
       case JSON_PRETTY -> JsonEditing::pretty;
-      case JSON_HAS_KEY ->
-          args ->
-              (row, out) ->
-                  out.appendLong(JsonAccess.names(args, row).contains(args.string(1, row)) ? 1 : 0);
+      case JSON_HAS_KEY -> JsonAccess::hasKey;
       case JSON_TERMS -> JsonTerms::ofValue;
       case JSON_NAME_TERMS -> JsonTerms::ofNames;
       case JSON_HAS_ANY_KEY -> JsonAccess::hasAnyKey;

@@ -69,7 +69,7 @@ final class JsonTerms {
                 .forEach((name, member) ->
                     unvisited.push(new Nested(member, hash(next.path, '.', name))));
         case "array" ->
-            JsonContainment.values(value)
+            JsonEditing.elements(value)
                 .forEach(element -> unvisited.push(new Nested(element, next.path)));
         case "string" -> terms.add(hash(next.path, '"', value.string(0)));
         case "number" -> {

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -18,7 +17,6 @@ import java.util.List;
 final class PathFunctions {
   private final Arguments args;
   private final boolean zoned;
-  private final LastValue<String, JsonPath> paths = new LastValue<>(PathParser::parse);
 
   /**
    * What a path gave.
@@ -119,7 +117,7 @@ final class PathFunctions {
 
   /** Runs the path; if {@code anyOne}, a lax path stops at its first value. */
   private Found evaluate(int row, boolean silent, boolean anyOne) {
-    JsonPath path = paths.of(args.string(1, row));
+    JsonPath path = args.prepared(1, row, PathParser::parse);
     JsonItem variables = JsonItem.of(args.count() > 2 ? args.string(2, row) : "{}");
     if (!variables.isObject()) {
       throw Errors.invalidArgument("the variables of a JSON path are no JSON object");

@@ -1,59 +1,29 @@
 package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.LastValue;
-import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The REGEXP_* functions of one batch. The first argument is the text and the second the pattern.
  * Positions count characters from 1.
  */
 public final class RegexpFunctions {
-  private record Source(String pattern, String flags) {}
-
   private final Arguments args;
-  private final LastValue<Source, Regex> patterns;
 
-  /** The text arguments by their positions; a constant one is decoded once. */
-  private final List<IntFunction<String>> texts = new ArrayList<>();
-
-  private record Compiled(Source source, Regex regex) {}
-
-  /**
-   * One call in a plan. It keeps the pattern that it compiled last for the next batch and the next
-   * execution.
-   *
-   * @param function chooses one of the functions over the arguments of a batch
-   */
-  public static RowFunction.Factory call(Function<RegexpFunctions, RowFunction> function) {
-    AtomicReference<@Nullable Compiled> latest = new AtomicReference<>();
-    Function<Source, Regex> compiler =
-        source -> {
-          if (latest.get() instanceof Compiled known && known.source().equals(source)) {
-            return known.regex();
-          }
-          Regex regex = Regex.compile(source.pattern(), source.flags());
-          latest.set(new Compiled(source, regex));
-          return regex;
-        };
-    return args -> function.apply(new RegexpFunctions(args, compiler));
+  /** Compiles patterns with some flag letters. */
+  private record Flags(String letters) implements Preparation.OfText<Regex> {
+    @Override
+    public Regex read(String pattern) {
+      return Regex.compile(pattern, letters);
+    }
   }
 
-  private RegexpFunctions(Arguments args, Function<Source, Regex> compiler) {
+  /** The functions over the arguments of a batch. */
+  public RegexpFunctions(Arguments args) {
     this.args = args;
-    this.patterns = new LastValue<>(compiler);
-    for (int i = 0; i < args.count(); i++) {
-      texts.add(args.meaning(i, Function.identity()));
-    }
   }
 
   /** Further argument: flags. The blanks that pad a CHAR belong to the text. */
@@ -122,7 +92,7 @@ public final class RegexpFunctions {
     int first = flags.contains("g") ? 0 : 1;
     int occurrence = placed ? number(4, row, first, "occurrence", 0) : first;
     RegexSearch search = search(row, flags);
-    String replacement = texts.get(2).apply(row);
+    String replacement = args.string(2, row);
     StringBuilder text = new StringBuilder(search.text().length());
     int copied = 0;
     boolean found = search.find(start, Math.max(1, occurrence));
@@ -202,9 +172,7 @@ public final class RegexpFunctions {
   }
 
   private RegexSearch search(String text, int row, String flags) {
-    return patterns
-        .of(new Source(texts.get(1).apply(row), flags))
-        .search(text, args.context()::checkCancelled);
+    return args.prepared(1, row, new Flags(flags)).search(text, args.context()::checkCancelled);
   }
 
   /** The flags of a function that decides by itself how many matches it takes. */
@@ -217,7 +185,7 @@ public final class RegexpFunctions {
   }
 
   private String anyFlags(int argument, int row) {
-    return args.count() > argument ? texts.get(argument).apply(row) : "";
+    return args.count() > argument ? args.string(argument, row) : "";
   }
 
   private int number(int argument, int row, int otherwise, String name, int min) {

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function.search;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -49,18 +48,21 @@ final class Headlines {
 
   /** The function; {@code byCovers} chooses {@link Excerpts} instead of {@link Snippet}. */
   static RowFunction of(Arguments args, boolean byCovers) {
-    LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
-    LastValue<String, TsQuery> queries = new LastValue<>(TsQueries::read);
-    LastValue<String, Options> parsed = new LastValue<>(Headlines::options);
+    Options defaults = options("");
+
     return (row, out) -> {
       boolean named =
           args.count() == 4
               || (args.count() == 3
                   && TextLanguage.isOne(TextAnalyzer.languageOf(args.string(0, row))));
       int text = named ? 1 : 0;
-      Options options = parsed.of(args.count() > text + 2 ? args.string(text + 2, row) : "");
-      TsQuery query = queries.of(args.string(text + 1, row));
-      TextAnalyzer analyzer = analyzers.of(named ? args.string(0, row) : "");
+      Options options =
+          args.count() > text + 2 ? args.prepared(text + 2, row, Headlines::options) : defaults;
+      TsQuery query = args.prepared(text + 1, row, TsQueries::read);
+      TextAnalyzer analyzer =
+          named
+              ? args.prepared(0, row, TsVectorFunctions::analyzer)
+              : TsVectorFunctions.analyzer("");
       String document = args.string(text, row);
       List<String> pieces =
           byCovers && options.snippet().mostWords() != Integer.MAX_VALUE

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.search;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.LastValue;
+import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.json.JsonFunctions;
 import io.phenixdb.executor.value.Errors;
@@ -31,6 +31,14 @@ final class TsQueryFunctions {
 
   private TsQueryFunctions() {}
 
+  /** Reads a text as the query for all of its words. */
+  private record AllWords(String configuration) implements Preparation.OfText<TsQuery> {
+    @Override
+    public TsQuery read(String text) {
+      return TsQueries.plain(text, TsVectorFunctions.analyzer(configuration));
+    }
+  }
+
   /** Arguments: a language, which may be missing; a text. */
   static RowFunction ofText(Arguments args, BiFunction<String, TextAnalyzer, TsQuery> parser) {
     IntFunction<TextAnalyzer> language = TsVectorFunctions.language(args, 1);
@@ -40,7 +48,7 @@ final class TsQueryFunctions {
   }
 
   private static TsQuery query(Arguments args, int argument, int row) {
-    return TsQueries.read(args.string(argument, row));
+    return args.prepared(argument, row, TsQueries::read);
   }
 
   static RowFunction unary(Arguments args, UnaryOperator<TsQuery> operator) {
@@ -67,15 +75,14 @@ final class TsQueryFunctions {
 
   /** {@code @@}, where a plain text has the words of a configuration. */
   static RowFunction matches(Arguments args, String configuration) {
-    IntFunction<TsQuery> queries = args.meaning(1, TsQueries::read);
-    LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
+
     return (row, out) -> {
       String document = args.string(0, row);
       WordList words =
           isWordList(document)
               ? WordList.read(document)
-              : WordList.of(analyzers.of(configuration), document);
-      out.appendLong(TsMatcher.matches(queries.apply(row), words) ? 1 : 0);
+              : WordList.of(TsVectorFunctions.analyzer(configuration), document);
+      out.appendLong(TsMatcher.matches(query(args, 1, row), words) ? 1 : 0);
     };
   }
 
@@ -91,7 +98,7 @@ final class TsQueryFunctions {
   static RowFunction untypedMatches(Arguments args, String configuration) {
     RowFunction query = matches(args, configuration);
     RowFunction path = JsonFunctions.of(JsonFunction.JSON_PATH_MATCHED).open(args);
-    LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
+
     return (row, out) -> {
       String document = args.string(0, row);
       String wanted = args.string(1, row);
@@ -101,9 +108,12 @@ final class TsQueryFunctions {
       } else if (isWordList(document) || wanted.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
         query.apply(row, out);
       } else {
-        TextAnalyzer analyzer = analyzers.of(configuration);
-        TsQuery all = TsQueries.plain(wanted, analyzer);
-        out.appendLong(TsMatcher.matches(all, WordList.of(analyzer, document)) ? 1 : 0);
+
+        TsQuery all = args.prepared(1, row, new AllWords(configuration));
+        out.appendLong(
+            TsMatcher.matches(all, WordList.of(TsVectorFunctions.analyzer(configuration), document))
+                ? 1
+                : 0);
       }
     };
   }
@@ -111,7 +121,7 @@ final class TsQueryFunctions {
   /** Arguments: weights if {@code weighted}; words; query [; normalization]. */
   static RowFunction rank(Arguments args, boolean weighted, boolean coverDensity) {
     int first = weighted ? 1 : 0;
-    IntFunction<TsQuery> queries = args.meaning(first + 1, TsQueries::read);
+
     return (row, out) -> {
       TsRanking ranking =
           new TsRanking(
@@ -119,7 +129,7 @@ final class TsQueryFunctions {
               args.count() > first + 2 ? args.intAt(first + 2, row) : 0,
               args.context()::checkCancelled);
       WordList words = WordList.read(args.string(first, row));
-      TsQuery query = queries.apply(row);
+      TsQuery query = query(args, first + 1, row);
       out.appendDouble(
           coverDensity ? (float) ranking.coverDensity(query, words) : ranking.rank(query, words));
     };

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.search;
 
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
@@ -15,6 +15,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.WordList;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,19 +30,23 @@ final class TsVectorFunctions {
   private static final Set<String> JSON_KINDS =
       Set.of("string", "numeric", "boolean", "key", "all");
 
-  private TsVectorFunctions() {}
+  /** All calls share them, because an analyzer keeps a tokenizer for each thread. */
+  private static final LoadingCache<String, TextAnalyzer> ANALYZERS =
+      Caches.builder().maximumSize(64).build(TextAnalyzer::named);
 
-  /** Analyzers by the names of their configurations; the empty name means English. */
-  static LastValue<String, TextAnalyzer> analyzers() {
-    return new LastValue<>(name -> TextAnalyzer.named(name.isEmpty() ? "english" : name));
-  }
+  private TsVectorFunctions() {}
 
   /**
    * The analyzer of each row: the first argument names it if there are more than {@code others}.
    */
   static IntFunction<TextAnalyzer> language(Arguments args, int others) {
-    LastValue<String, TextAnalyzer> analyzers = analyzers();
-    return row -> analyzers.of(args.count() > others ? args.string(0, row) : "");
+    return row ->
+        args.count() > others ? args.prepared(0, row, TsVectorFunctions::analyzer) : analyzer("");
+  }
+
+  /** The analyzer of a configuration; the empty name means English. */
+  static TextAnalyzer analyzer(String name) {
+    return ANALYZERS.get(name.isEmpty() ? "english" : name);
   }
 
   private static RowFunction giving(IntFunction<WordList> words) {
@@ -67,7 +72,8 @@ final class TsVectorFunctions {
   /** Arguments: a language, which may be missing; a value of the type; the kinds to index. */
   static RowFunction ofJson(Arguments args, DataType type) {
     IntFunction<TextAnalyzer> language = language(args, 2);
-    IntFunction<Set<String>> kinds = args.meaning(args.count() - 1, TsVectorFunctions::kinds);
+    IntFunction<Set<String>> kinds =
+        row -> args.prepared(args.count() - 1, row, TsVectorFunctions::kinds);
     return giving(row -> {
       String json = args.string(args.count() - 2, row);
       JsonText.validate(json);

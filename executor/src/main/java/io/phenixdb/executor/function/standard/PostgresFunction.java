@@ -121,8 +121,9 @@ public enum PostgresFunction implements ComputedFunction {
           case TS_REWRITE ->
               (args, row) ->
                   new TsRewrite(
-                          TsQueries.read(args.string(1, row)), TsQueries.read(args.string(2, row)))
-                      .apply(TsQueries.read(args.string(0, row)))
+                          args.prepared(1, row, TsQueries::read),
+                          args.prepared(2, row, TsQueries::read))
+                      .apply(args.prepared(0, row, TsQueries::read))
                       .text();
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RawCollationKey;
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.catalog.builtin.CollationFunction;
@@ -22,7 +23,7 @@ public final class CollationKeys {
   private static final int CACHED_BYTES = 4 << 20;
 
   private final String locale;
-  private final EvaluationContext context;
+
   private final Collator collator;
   private final RawCollationKey key = new RawCollationKey();
   private final byte[] keyOfEmptyText;
@@ -43,9 +44,21 @@ public final class CollationKeys {
     }
   }
 
-  private CollationKeys(String locale, EvaluationContext context) {
+  private record OfLocale() implements Preparation.OfText<CollationKeys> {
+    @Override
+    public CollationKeys read(String locale) {
+      return new CollationKeys(locale);
+    }
+
+    @Override
+    public boolean isThreadSafe() {
+      return false;
+    }
+  }
+
+  private CollationKeys(String locale) {
     this.locale = locale;
-    this.context = context;
+
     // A frozen collator locks for each call.
     this.collator = Collators.of(locale).cloneAsThawed();
     this.keyOfEmptyText = sortKey("");
@@ -56,17 +69,18 @@ public final class CollationKeys {
   public static RowFunction.Factory of(CollationFunction function) {
     OptionalLibrary.ICU.require("an ICU collation");
     return args -> {
-      IntFunction<CollationKeys> keys =
-          args.meaning(1, locale -> new CollationKeys(locale, args.context()));
+      IntFunction<CollationKeys> keys = row -> args.prepared(1, row, new OfLocale());
       return (row, out) -> {
         boolean deterministic = args.longAt(2, row) != 0;
         if (function == CollationFunction.COLLATION_KEY) {
-          BoxedValues.append(out, keys.apply(row).value(args.string(0, row), deterministic));
+          BoxedValues.append(
+              out, keys.apply(row).value(args.string(0, row), deterministic, args.context()));
           return;
         }
         for (String text : args.strings(0, row)) {
           BoxedValues.append(
-              out.elements(), text == null ? null : keys.apply(row).value(text, deterministic));
+              out.elements(),
+              text == null ? null : keys.apply(row).value(text, deterministic, args.context()));
         }
         out.endArray();
       };
@@ -79,7 +93,7 @@ public final class CollationKeys {
   }
 
   /** A long constant makes batches small, and its key would be computed again for each. */
-  private byte[] cachedSortKey(String text) {
+  private byte[] cachedSortKey(String text, EvaluationContext context) {
     return context
         .once(LongText.class, CollationKeys::newCache)
         .get(new LongText(locale, text), _ -> sortKey(text));
@@ -94,10 +108,10 @@ public final class CollationKeys {
   }
 
   /** A deterministic collation breaks ties by the bytes. The empty text must have an empty key. */
-  private byte[] value(String text, boolean deterministic) {
+  private byte[] value(String text, boolean deterministic, EvaluationContext context) {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     if (!text.equals(lastText)) {
-      lastKey = text.length() < LONG_TEXT_CHARACTERS ? sortKey(text) : cachedSortKey(text);
+      lastKey = text.length() < LONG_TEXT_CHARACTERS ? sortKey(text) : cachedSortKey(text, context);
       lastText = text;
     }
     byte[] order = lastKey;

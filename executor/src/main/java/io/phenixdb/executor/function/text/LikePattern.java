@@ -32,10 +32,8 @@ final class LikePattern {
 
   private final boolean openStart;
   private final boolean openEnd;
-  private final Runnable cancellation;
 
-  private LikePattern(int[][] pieces, boolean openStart, boolean openEnd, Runnable cancellation) {
-    this.cancellation = cancellation;
+  private LikePattern(int[][] pieces, boolean openStart, boolean openEnd) {
     this.pieces = pieces;
     this.literals = new ByteSearch[pieces.length];
     for (int i = 0; i < pieces.length; i++) {
@@ -60,10 +58,9 @@ final class LikePattern {
    * Compiles a pattern.
    *
    * @param escape a code point, or -1 for none
-   * @param cancellation throws when the statement is cancelled
    * @throws DatabaseException 22023 when the escape stands at the end
    */
-  static LikePattern compile(String pattern, int escape, Runnable cancellation) {
+  static LikePattern compile(String pattern, int escape) {
     List<int[]> pieces = new ArrayList<>();
     List<Integer> piece = new ArrayList<>();
     boolean openStart = false;
@@ -98,7 +95,7 @@ final class LikePattern {
           "the LIKE pattern '" + pattern + "' ends with its escape character");
     }
     flush(pieces, piece);
-    return new LikePattern(pieces.toArray(int[][]::new), openStart, openEnd, cancellation);
+    return new LikePattern(pieces.toArray(int[][]::new), openStart, openEnd);
   }
 
   private static void flush(List<int[]> pieces, List<Integer> piece) {
@@ -108,8 +105,12 @@ final class LikePattern {
     }
   }
 
-  /** Whether the text in a range matches. */
-  boolean matches(byte[] text, int start, int end) {
+  /**
+   * Whether the text in a range matches.
+   *
+   * @param cancellation throws when the statement is cancelled
+   */
+  boolean matches(byte[] text, int start, int end, Runnable cancellation) {
     if (pieces.length == 0) {
       return openEnd || start == end;
     }
@@ -122,18 +123,18 @@ final class LikePattern {
       int length = pieces[p].length;
       if (lastAnchored && !anchored) {
         return literal == null
-            ? endsWith(pieces[p], text, at, end)
+            ? endsWith(pieces[p], text, at, end, cancellation)
             : end - length >= at && literal.isAt(text, end - length);
       }
       int found;
       if (anchored) {
-        found = match(pieces[p], text, at, end);
+        found = match(pieces[p], text, at, end, cancellation);
       } else if (literal != null && length < LONG_PIECE) {
         // In UTF-8 no character's bytes occur within another's: bytes may be compared anywhere.
         int position = literal.find(text, at, end);
         found = position < 0 ? -1 : position + length;
       } else {
-        found = search(pieces[p], text, at, end);
+        found = search(pieces[p], text, at, end, cancellation);
       }
       if (found < 0 || (lastAnchored && found != end)) {
         return false;
@@ -144,7 +145,7 @@ final class LikePattern {
   }
 
   /** The end of the piece at a position, or -1. */
-  private int match(int[] piece, byte[] text, int start, int end) {
+  private int match(int[] piece, byte[] text, int start, int end, Runnable cancellation) {
     if (piece.length >= LONG_PIECE && (start & CHECK_MASK) == 0) {
       cancellation.run();
     }
@@ -162,9 +163,9 @@ final class LikePattern {
     return at;
   }
 
-  private int search(int[] piece, byte[] text, int start, int end) {
+  private int search(int[] piece, byte[] text, int start, int end, Runnable cancellation) {
     for (int at = start; at < end; at = Utf8.advance(text, at, end, 1)) {
-      int found = match(piece, text, at, end);
+      int found = match(piece, text, at, end, cancellation);
       if (found >= 0) {
         return found;
       }
@@ -172,9 +173,9 @@ final class LikePattern {
     return -1;
   }
 
-  private boolean endsWith(int[] piece, byte[] text, int start, int end) {
+  private boolean endsWith(int[] piece, byte[] text, int start, int end, Runnable cancellation) {
     for (int at = start; at < end; at = Utf8.advance(text, at, end, 1)) {
-      if (match(piece, text, at, end) == end) {
+      if (match(piece, text, at, end, cancellation) == end) {
         return true;
       }
     }

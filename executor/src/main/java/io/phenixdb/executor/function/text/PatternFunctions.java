@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.LastValue;
+import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.regex.Regex;
 import io.phenixdb.executor.function.regex.RegexpFunctions;
@@ -10,7 +10,6 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -20,8 +19,23 @@ import java.util.function.IntFunction;
 public final class PatternFunctions {
   private PatternFunctions() {}
 
-  /** A pattern with its escape character, which is -1 for none. */
-  private record Escaped(String pattern, int escape) {}
+  /** Compiles patterns of LIKE with an escape character, which is -1 for none. */
+  private record Like(int escape, boolean ignoreCase) implements Preparation.OfText<LikePattern> {
+    @Override
+    public LikePattern read(String pattern) {
+      return ignoreCase
+          ? LikePattern.compile(pattern.toLowerCase(Locale.ROOT), Character.toLowerCase(escape))
+          : LikePattern.compile(pattern, escape);
+    }
+  }
+
+  /** Compiles patterns of SIMILAR TO with an escape character, which is -1 for none. */
+  private record Similar(int escape) implements Preparation.OfText<Regex> {
+    @Override
+    public Regex read(String pattern) {
+      return SimilarPattern.compile(pattern, escape);
+    }
+  }
 
   /** The computation of a function. */
   public static RowFunction.Factory of(PatternFunction function) {
@@ -40,44 +54,40 @@ public final class PatternFunctions {
                   out.appendString(
                       SimilarPattern.expression(args.string(0, row), escape(args, 1, row)));
       case MATCHES_PATTERNS -> QuantifiedPatterns::of;
-      case REGEXP_LIKE -> RegexpFunctions.call(batch -> batch::like);
-      case REGEXP_REPLACE -> RegexpFunctions.call(batch -> batch::replace);
-      case REGEXP_REPLACE_DOLLARS -> RegexpFunctions.call(batch -> batch::replaceWithDollars);
-      case REGEXP_SUBSTR -> RegexpFunctions.call(batch -> batch::substring);
-      case REGEXP_COUNT -> RegexpFunctions.call(batch -> batch::count);
-      case REGEXP_INSTR -> RegexpFunctions.call(batch -> batch::position);
-      case REGEXP_MATCH -> RegexpFunctions.call(batch -> batch::match);
-      case REGEXP_MATCH_ROWS -> RegexpFunctions.call(batch -> batch::matches);
-      case REGEXP_SPLIT_TO_ARRAY -> RegexpFunctions.call(batch -> batch::split);
+      case REGEXP_LIKE -> args -> new RegexpFunctions(args)::like;
+      case REGEXP_REPLACE -> args -> new RegexpFunctions(args)::replace;
+      case REGEXP_REPLACE_DOLLARS -> args -> new RegexpFunctions(args)::replaceWithDollars;
+      case REGEXP_SUBSTR -> args -> new RegexpFunctions(args)::substring;
+      case REGEXP_COUNT -> args -> new RegexpFunctions(args)::count;
+      case REGEXP_INSTR -> args -> new RegexpFunctions(args)::position;
+      case REGEXP_MATCH -> args -> new RegexpFunctions(args)::match;
+      case REGEXP_MATCH_ROWS -> args -> new RegexpFunctions(args)::matches;
+      case REGEXP_SPLIT_TO_ARRAY -> args -> new RegexpFunctions(args)::split;
       case STRING_TO_ARRAY -> args -> (row, out) -> SplitFunctions.split(args, row, out);
     };
   }
 
   private static RowFunction like(Arguments args, boolean ignoreCase) {
-    IntFunction<LikePattern> patterns =
-        patterns(
-            args,
-            source ->
-                LikePattern.compile(
-                    ignoreCase ? source.pattern().toLowerCase(Locale.ROOT) : source.pattern(),
-                    ignoreCase ? Character.toLowerCase(source.escape()) : source.escape(),
-                    args.context()::checkCancelled));
+    IntFunction<LikePattern> patterns = patterns(args, escape -> new Like(escape, ignoreCase));
+    Runnable cancellation = args.context()::checkCancelled;
     return (row, out) -> {
       LikePattern pattern = patterns.apply(row);
       boolean matches;
       if (ignoreCase) {
         byte[] lower =
             args.filledString(0, row).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
-        matches = pattern.matches(lower, 0, lower.length);
+        matches = pattern.matches(lower, 0, lower.length, cancellation);
       } else {
-        matches = pattern.matches(args.bytes(0), args.start(0, row), args.filledEnd(0, row));
+        matches =
+            pattern.matches(
+                args.bytes(0), args.start(0, row), args.filledEnd(0, row), cancellation);
       }
       out.appendLong(matches ? 1 : 0);
     };
   }
 
   private static RowFunction similar(Arguments args) {
-    IntFunction<Regex> patterns = similarPatterns(args);
+    IntFunction<Regex> patterns = patterns(args, Similar::new);
     Runnable cancellation = args.context()::checkCancelled;
     return (row, out) ->
         out.appendLong(
@@ -85,7 +95,7 @@ public final class PatternFunctions {
   }
 
   private static RowFunction similarSubstring(Arguments args) {
-    IntFunction<Regex> patterns = similarPatterns(args);
+    IntFunction<Regex> patterns = patterns(args, Similar::new);
     Runnable cancellation = args.context()::checkCancelled;
     return (row, out) -> {
       String part =
@@ -94,17 +104,14 @@ public final class PatternFunctions {
     };
   }
 
-  private static IntFunction<Regex> similarPatterns(Arguments args) {
-    return patterns(args, source -> SimilarPattern.compile(source.pattern(), source.escape()));
-  }
-
   /** The compiled second argument of each row, with the escape character of the third. */
-  private static <T> IntFunction<T> patterns(Arguments args, Function<Escaped, T> compiler) {
-    if (args.constant(1) && (args.count() < 3 || args.constant(2))) {
-      return args.meaning(1, pattern -> compiler.apply(new Escaped(pattern, escape(args, 2, 0))));
+  private static <T> IntFunction<T> patterns(
+      Arguments args, IntFunction<Preparation.OfText<T>> compilers) {
+    if (args.count() > 2) {
+      return row -> args.prepared(1, row, compilers.apply(escape(args, 2, row)));
     }
-    LastValue<Escaped, T> last = new LastValue<>(compiler);
-    return row -> last.of(new Escaped(args.string(1, row), escape(args, 2, row)));
+    Preparation.OfText<T> compiler = compilers.apply('\\');
+    return row -> args.prepared(1, row, compiler);
   }
 
   private static String withBackslashes(String pattern, int escape) {

@@ -8,48 +8,42 @@ import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 
 /**
- * {@code text LIKE ANY (patterns)} and its kin. Patterns stay compiled, up to a limit. Confined to
- * one evaluation.
+ * {@code text LIKE ANY (patterns)} and its kin. Patterns stay compiled, up to a limit. Thread-safe.
  */
 final class QuantifiedPatterns {
   private static final int COMPILED = 1_000;
   private static final String NEGATED = "NOT ";
 
-  private final Arguments args;
-  private final Map<String, Predicate<String>> compiled = new HashMap<>();
-  private String operator = "";
+  private final Map<String, BiPredicate<String, Runnable>> compiled = new ConcurrentHashMap<>();
+  private final String operator;
 
-  private QuantifiedPatterns(Arguments args) {
-    this.args = args;
+  private QuantifiedPatterns(String operator) {
+    this.operator = operator;
   }
 
   /** Arguments: text, array of patterns, operator, whether all have to hold. */
   static RowFunction of(Arguments args) {
-    return new QuantifiedPatterns(args)::apply;
+    return (row, out) -> args.prepared(2, row, QuantifiedPatterns::new).apply(args, row, out);
   }
 
-  private void apply(int row, ColumnBuilder out) {
+  private void apply(Arguments args, int row, ColumnBuilder out) {
     ArrayColumn arrays = args.arrays(1);
     BytesColumn patterns = (BytesColumn) arrays.elements();
     int array = args.position(1, row);
-    String wanted = args.string(2, row);
-    if (!wanted.equals(operator)) {
-      compiled.clear();
-      operator = wanted;
-    }
+    Runnable cancellation = args.context()::checkCancelled;
     String text = args.filledString(0, row);
     boolean all = args.longAt(3, row) != 0;
     boolean sawNull = false;
     for (int i = arrays.offsets()[array]; i < arrays.offsets()[array + 1]; i++) {
       if (patterns.isNull(i)) {
         sawNull = true;
-      } else if (matches(text, pattern(patterns, i)) != all) {
+      } else if (compiled(pattern(patterns, i)).test(text, cancellation) != all) {
         out.appendLong(all ? 0 : 1);
         return;
       }
@@ -67,25 +61,26 @@ final class QuantifiedPatterns {
     return new String(patterns.bytes(), start, length, StandardCharsets.UTF_8);
   }
 
-  private boolean matches(String text, String pattern) {
-    Predicate<String> test = compiled.get(pattern);
+  /** A test of a text, which calls its second argument to check for cancellation. */
+  private BiPredicate<String, Runnable> compiled(String pattern) {
+    BiPredicate<String, Runnable> test = compiled.get(pattern);
     if (test == null) {
       test = compile(pattern);
-      if (compiled.size() == COMPILED) {
+      if (compiled.size() >= COMPILED) {
         compiled.clear();
       }
       compiled.put(pattern, test);
     }
-    return test.test(text);
+    return test;
   }
 
-  private Predicate<String> compile(String pattern) {
+  private BiPredicate<String, Runnable> compile(String pattern) {
     boolean negated = operator.startsWith(NEGATED);
-    Predicate<String> test =
+    BiPredicate<String, Runnable> test =
         switch (negated ? operator.substring(NEGATED.length()) : operator) {
           case "ILIKE" -> {
-            Predicate<String> lower = like(pattern.toLowerCase(Locale.ROOT));
-            yield text -> lower.test(text.toLowerCase(Locale.ROOT));
+            BiPredicate<String, Runnable> lower = like(pattern.toLowerCase(Locale.ROOT));
+            yield (text, cancellation) -> lower.test(text.toLowerCase(Locale.ROOT), cancellation);
           }
           case "SIMILAR TO" -> search(SimilarPattern.compile(pattern, '\\'));
           case "~" -> search(Regex.compile(pattern, ""));
@@ -95,15 +90,15 @@ final class QuantifiedPatterns {
     return negated ? test.negate() : test;
   }
 
-  private Predicate<String> like(String pattern) {
-    LikePattern like = LikePattern.compile(pattern, '\\', args.context()::checkCancelled);
-    return text -> {
+  private static BiPredicate<String, Runnable> like(String pattern) {
+    LikePattern like = LikePattern.compile(pattern, '\\');
+    return (text, cancellation) -> {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      return like.matches(bytes, 0, bytes.length);
+      return like.matches(bytes, 0, bytes.length, cancellation);
     };
   }
 
-  private Predicate<String> search(Regex regex) {
-    return text -> regex.isFoundIn(text, args.context()::checkCancelled);
+  private static BiPredicate<String, Runnable> search(Regex regex) {
+    return regex::isFoundIn;
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.datetime.TimestampFormat;
 import io.phenixdb.executor.function.datetime.TimestampText;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.Decimals;
@@ -87,7 +88,7 @@ public final class TextFunctions {
           args ->
               (row, out) ->
                   Decimals.append(
-                      out, NumberFormat.of(args.string(1, row)).read(args.string(0, row)));
+                      out, args.prepared(1, row, NumberFormat::of).read(args.string(0, row)));
       case FORMAT, FORMAT_ELEMENTS ->
           args -> FormatFunction.of(args, function == TextFunction.FORMAT_ELEMENTS);
       case BLANK_PADDED ->
@@ -131,8 +132,7 @@ public final class TextFunctions {
   private static RowFunction formatted(Arguments args) {
     ZoneId zone = args.context().zone();
     return (row, out) -> {
-      String format = args.string(1, row);
-      if ((format.isEmpty() && !args.type(0).isNumeric())
+      if ((args.start(1, row) == args.end(1, row) && !args.type(0).isNumeric())
           || (args.column(0) instanceof LongColumn
               && Infinity.is(args.type(0).kind(), args.longAt(0, row)))) {
         out.appendNull();
@@ -142,18 +142,26 @@ public final class TextFunctions {
           switch (args.type(0).kind()) {
             case DATE ->
                 TimestampText.of(
-                    LocalDate.ofEpochDay(args.longAt(0, row)).atStartOfDay(), null, format);
+                    LocalDate.ofEpochDay(args.longAt(0, row)).atStartOfDay(),
+                    null,
+                    format(args, row));
             case TIME, TIMESTAMP ->
-                TimestampText.of(DateTimes.local(args.longAt(0, row)), null, format);
+                TimestampText.of(DateTimes.local(args.longAt(0, row)), null, format(args, row));
             case TIMESTAMP_TZ ->
                 TimestampText.of(
-                    DateTimes.local(DateTimes.toLocal(args.longAt(0, row), zone)), zone, format);
+                    DateTimes.local(DateTimes.toLocal(args.longAt(0, row), zone)),
+                    zone,
+                    format(args, row));
             default ->
                 IntervalCodec.isInterval(args.type(0))
-                    ? TimestampText.ofInterval(args.interval(0, row), format)
-                    : number(args, row, NumberFormat.of(format));
+                    ? TimestampText.ofInterval(args.interval(0, row), format(args, row))
+                    : number(args, row, args.prepared(1, row, NumberFormat::of));
           });
     };
+  }
+
+  private static TimestampFormat format(Arguments args, int row) {
+    return args.prepared(1, row, TimestampFormat::of);
   }
 
   private static String number(Arguments args, int row, NumberFormat written) {

@@ -75,7 +75,9 @@ final class TextPartFunctions {
 
   static RowFunction trim(Arguments args, boolean leading, boolean trailing) {
     IntFunction<BitSet> characters =
-        args.count() > 1 ? args.meaning(1, TextPartFunctions::codePoints) : row -> BLANK;
+        args.count() > 1
+            ? row -> args.prepared(1, row, TextPartFunctions::codePoints)
+            : row -> BLANK;
     return (row, out) -> {
       String text = args.string(0, row);
       BitSet removed = characters.apply(row);

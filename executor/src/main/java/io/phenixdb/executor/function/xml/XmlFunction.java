@@ -11,6 +11,7 @@ import static io.phenixdb.storage.column.type.DataType.array;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.xml.XmlText;
 import io.phenixdb.planner.catalog.builtin.Declaration;
@@ -122,11 +123,26 @@ public enum XmlFunction implements ComputedFunction {
       throw new DatabaseException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "an XPath expression cannot be NULL");
     }
-    return new XmlPath(
-        args.string(argument, row),
-        XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
-            .map(text -> new String((byte[]) text, StandardCharsets.UTF_8))
-            .toList());
+    return args.prepared(
+        argument,
+        row,
+        new Namespaces(
+            XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
+                .map(text -> new String((byte[]) text, StandardCharsets.UTF_8))
+                .toList()));
+  }
+
+  /** Compiles paths that know some prefixes and URIs, which come in turns. */
+  private record Namespaces(List<String> names) implements Preparation.OfText<XmlPath> {
+    @Override
+    public XmlPath read(String path) {
+      return new XmlPath(path, names);
+    }
+
+    @Override
+    public boolean isThreadSafe() {
+      return false;
+    }
   }
 
   private static List<@Nullable String> column(Arguments args, int row) {

@@ -15,8 +15,7 @@ import java.util.TreeMap;
 public final class CanonicalJson {
   /** How JSONB orders the names of members: by their bytes, shorter ones first. */
   public static final Comparator<String> ORDER =
-      Comparator.<String>comparingInt(name -> name.getBytes(StandardCharsets.UTF_8).length)
-          .thenComparing(Comparator.naturalOrder());
+      Comparator.comparingInt(CanonicalJson::lengthBytes).thenComparing(Comparator.naturalOrder());
 
   /** Exponents up to which a number is written out. */
   private static final int MAX_ZEROS = 1_000;
@@ -28,6 +27,15 @@ public final class CanonicalJson {
   private CanonicalJson(String json, boolean key) {
     this.reader = new JsonText(json);
     this.key = key;
+  }
+
+  private static int lengthBytes(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (name.charAt(i) > Byte.MAX_VALUE) {
+        return name.getBytes(StandardCharsets.UTF_8).length;
+      }
+    }
+    return name.length();
   }
 
   /** The key of a value in UTF-8. */

@@ -3,6 +3,7 @@ package io.phenixdb.executor.value.codec;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.parser.datetime.DateOrder;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The setting DateStyle.
@@ -11,6 +12,8 @@ import java.util.Locale;
  * @param order how ambiguous input is read, and whether SQL and POSTGRES write the day first
  */
 public record DateStyle(Format format, DateOrder order) {
+  private static final Pattern SEPARATORS = Pattern.compile("[,\\s]+");
+
   public static final DateStyle DEFAULT = new DateStyle(Format.ISO, DateOrder.MDY);
 
   /** The output formats. */
@@ -32,7 +35,7 @@ public record DateStyle(Format format, DateOrder order) {
     Format newFormat = format;
     DateOrder newOrder = order;
     boolean ordered = false;
-    for (String part : value.toUpperCase(Locale.ROOT).split("[,\\s]+", -1)) {
+    for (String part : SEPARATORS.split(value.toUpperCase(Locale.ROOT), -1)) {
       DateOrder named =
           switch (part) {
             case "YMD" -> DateOrder.YMD;

@@ -72,10 +72,14 @@ public final class JsonText {
   /** The position of the first character that is no blank. */
   public int skipBlanks(int position) {
     int i = position;
-    while (i < text.length() && " \t\r\n".indexOf(text.charAt(i)) >= 0) {
+    while (i < text.length() && isBlank(text.charAt(i))) {
       i++;
     }
     return i;
+  }
+
+  private static boolean isBlank(char c) {
+    return c == ' ' || c == '\n' || c == '\t' || c == '\r';
   }
 
   /** The character at a position; 22P02 at the end. */
@@ -177,6 +181,9 @@ public final class JsonText {
   /** The characters of the string that starts at a position, escapes resolved. */
   public String string(int position) {
     int end = skipString(position) - 1;
+    if (text.indexOf('\\', position, end) < 0) {
+      return text.substring(position + 1, end);
+    }
     StringBuilder out = new StringBuilder(end - position);
     for (int i = position + 1; i < end; i++) {
       char c = text.charAt(i);

@@ -15,8 +15,9 @@ class LikePatternTest {
           throw new IllegalStateException("cancelled");
         };
     for (String piece : List.of("a_".repeat(200), "aa".repeat(200))) {
-      LikePattern pattern = LikePattern.compile("%" + piece + "b%", -1, cancelled);
-      assertThrows(IllegalStateException.class, () -> pattern.matches(text, 0, text.length));
+      LikePattern pattern = LikePattern.compile("%" + piece + "b%", -1);
+      assertThrows(
+          IllegalStateException.class, () -> pattern.matches(text, 0, text.length, cancelled));
     }
   }
 }

@@ -268,20 +268,14 @@ public final class SetFunctions {
             .coercion()
             .like(call.get(0), make.type(ordered ? DataType.JSONB : DataType.JSON, false));
     String member = call.name().endsWith("_TEXT") ? "JSON_FIELD_TEXT" : "JSON_FIELD";
-    if (!ordered) {
-      // A name may occur several times, each with its own value.
-      return new Result(
-          binder.call("JSON_MEMBERS", call.place(), object),
-          List.of("key", "value"),
-          pair ->
-              List.of(
-                  binder.call("JSON_FIELD_TEXT", call.place(), pair, make.integer(0)),
-                  binder.call(member, call.place(), pair, make.integer(1))));
-    }
+    // A name of JSON may occur several times, each with its own value.
     return new Result(
-        binder.call("JSON_SORTED_KEYS", call.place(), object),
+        binder.call("JSON_MEMBERS", call.place(), object),
         List.of("key", "value"),
-        key -> List.of(key, binder.call(member, call.place(), object, key)));
+        pair ->
+            List.of(
+                binder.call("JSON_FIELD_TEXT", call.place(), pair, make.integer(0)),
+                binder.call(member, call.place(), pair, make.integer(1))));
   }
 
   /** Texts of the form name=value. */

@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class JsonForms {
   /** What is within a JSONB value is in order already. */
   private static final Set<ScalarFunction> KEEP_ORDER =
-      Set.of(JsonFunction.JSON_FIELD, JsonFunction.JSON_PATH, JsonFunction.JSON_ELEMENTS);
+      Set.of(
+          JsonFunction.JSON_FIELD,
+          JsonFunction.JSON_PATH,
+          JsonFunction.JSON_ELEMENTS,
+          JsonFunction.JSON_MEMBERS);
 
   private JsonForms() {}
 
