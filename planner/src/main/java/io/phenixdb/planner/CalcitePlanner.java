@@ -78,6 +78,7 @@ import java.util.function.Supplier;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexSimplify;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -308,12 +309,59 @@ public final class CalcitePlanner implements StatementPlanner {
             sql,
             context,
             () -> PhenixParser.parseReplacing(sql, parameters::noteWritten),
-            statement ->
-                plan(
-                    statement,
-                    seesVariables(statement) ? context.withVariables(parameters) : context,
-                    variables.tables()));
+            statement -> planEmbedded(statement, context, parameters, variables));
     return new EmbeddedPlan(planned, parameters.bindings(), variables.tables());
+  }
+
+  @Override
+  public @Nullable TemplatePlan plan(
+      LiteralTemplate template, PlanningContext context, Variables variables) {
+    VariableParameters parameters = new VariableParameters(variables);
+    TemplatePlanner.Planning planning =
+        (sql, casts, sample, trace) ->
+            translating(
+                sql,
+                context,
+                () ->
+                    PhenixParser.parseReplacing(
+                        sql,
+                        leaf ->
+                            leaf instanceof SqlDynamicParam parameter
+                                ? casts.apply(parameter)
+                                : parameters.noteWritten(leaf)),
+                statement ->
+                    trace.during(() ->
+                        sample.during(
+                            () -> planEmbedded(statement, context, parameters, variables))));
+    TypingTrace meaning = new TypingTrace();
+    PlannedStatement written =
+        planning.plan(template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning);
+    TemplatePlan plan =
+        parameters.bindings().isEmpty()
+            ? templates.plan(template, written, meaning, planning)
+            : null;
+    // A record takes other types from a cast than from a literal.
+    return plan != null && rowOf(plan.statement()).equals(rowOf(written)) ? plan : null;
+  }
+
+  private static DeclaredType.Row rowOf(PlannedStatement statement) {
+    return switch (statement) {
+      case PlannedStatement.Query query -> DeclaredType.Row.of(query.columns()).unconstrained();
+      case PlannedStatement.Modification change ->
+          DeclaredType.Row.of(change.columns()).unconstrained();
+      default -> DeclaredType.Row.RECORD;
+    };
+  }
+
+  private PlannedStatement planEmbedded(
+      SqlNode statement,
+      PlanningContext context,
+      VariableParameters parameters,
+      Variables variables) {
+    return plan(
+        statement,
+        seesVariables(statement) ? context.withVariables(parameters) : context,
+        variables.tables());
   }
 
   /** Definitions and utility statements see no variables, as in PostgreSQL. */

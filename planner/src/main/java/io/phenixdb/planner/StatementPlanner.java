@@ -58,6 +58,13 @@ public interface StatementPlanner {
   EmbeddedPlan plan(String sql, PlanningContext context, Variables variables);
 
   /**
+   * Plans the template of a statement of a routine, without the cache. The result is null if the
+   * statement reads a variable, or is to be planned as it is for another reason.
+   */
+  @Nullable TemplatePlan plan(
+      LiteralTemplate template, PlanningContext context, Variables variables);
+
+  /**
    * Plans a statement without the cache.
    *
    * @param values of its parameters, as numbers and strings; only the estimates see them

@@ -5,17 +5,20 @@ import io.phenixdb.executor.command.routine.RoutineHost;
 import io.phenixdb.executor.command.routine.TriggerCall;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.planner.cache.literal.LiteralTemplate;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -52,8 +55,23 @@ record SessionRoutineHost(
   }
 
   @Override
+  public long planningVersion() {
+    return preparer.version();
+  }
+
+  @Override
+  public SessionView view() {
+    return session.environment().view();
+  }
+
+  @Override
+  public @Nullable Object @Nullable [] literals(LiteralTemplate template, List<DataType> types) {
+    return TemplatePlans.inLayouts(template, types, session.environment().values());
+  }
+
+  @Override
   public ExecutionContext execution(@Nullable Object[] parameters) {
-    return statement.context(parameters, null, session.environment().view());
+    return statement.context(parameters, null, view());
   }
 
   @Override

@@ -82,6 +82,7 @@ final class StatementPreparer {
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
   private boolean styledDates;
+  private long version;
 
   private record Key(String sql, GeneratedKeys generatedKeys, ParameterCasts casts) {
     /** The text alone spreads the keys, and this runs for every statement. */
@@ -318,11 +319,13 @@ final class StatementPreparer {
   /** The session's user stays a superuser as long as no role has that name. */
   void keepRightsOf(String name) {
     founder = name;
+    version++;
   }
 
   /** Lets plans ask about the session. */
   void askOf(SessionFacts facts) {
     session = facts;
+    version++;
   }
 
   /**
@@ -358,6 +361,11 @@ final class StatementPreparer {
         GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, false);
   }
 
+  /** Changes whenever {@link #context} may for the same arguments and catalog. */
+  long version() {
+    return version;
+  }
+
   /** What decides about the privileges of the session in a catalog. Nothing is planned with it. */
   PlanningContext privileges(String schema, Catalog catalog) {
     return context(GeneratedKeys.NONE, catalog, schema, () -> 0, false);
@@ -366,6 +374,7 @@ final class StatementPreparer {
   /** Plans in the name of another user. A cached plan fits only the user that it was made for. */
   void actAs(String name) {
     user = name;
+    version++;
   }
 
   private PlanningContext context(
@@ -489,6 +498,7 @@ final class StatementPreparer {
 
   /** Forgets all plans. */
   void clear() {
+    version++;
     epoch.end();
     epoch = new PreparedPlan.Epoch(services);
     plans.clear();

@@ -9,11 +9,13 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,8 +75,29 @@ final class TemplatePlans {
    */
   static @Nullable PreparedPlan bind(
       PreparedPlan plan, LiteralTemplate template, ValueConversion converter) {
+    List<Object> values = values(template, plan.planned().parameters(), converter);
+    return values == null ? null : plan.withLiterals(template.sql(), values);
+  }
+
+  /** The values of a template in the layouts of some types; null where {@link #bind} gives null. */
+  static @Nullable Object @Nullable [] inLayouts(
+      LiteralTemplate template, List<DataType> types, ValueConversion converter) {
+    List<Object> values = values(template, types, converter);
+    if (values == null) {
+      return null;
+    }
+    @Nullable Object[] layouts = new @Nullable Object[values.size()];
+    try {
+      Arrays.setAll(layouts, i -> converter.toLayout(values.get(i), types.get(i)));
+      return layouts;
+    } catch (DatabaseException e) {
+      return null;
+    }
+  }
+
+  private static @Nullable List<Object> values(
+      LiteralTemplate template, List<DataType> types, ValueConversion converter) {
     List<Object> values = new ArrayList<>(template.values());
-    List<DataType> types = plan.planned().parameters();
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i) instanceof String text) {
         Object value = read(text, types.get(i), converter);
@@ -84,7 +107,7 @@ final class TemplatePlans {
         values.set(i, value);
       }
     }
-    return plan.withLiterals(template.sql(), values);
+    return values;
   }
 
   private static @Nullable Object read(String text, DataType type, ValueConversion converter) {

@@ -20,7 +20,7 @@ public interface EvaluationContext {
 
   /**
    * A parameter's value in the layout of its type: Long, Double, byte[], float[], Object[]. A
-   * routine may also pass an expanded array.
+   * routine may also pass an expanded array or text.
    */
   @Nullable Object parameter(int index);
 

@@ -2,7 +2,7 @@ package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.executor.value.ExpandedArray;
+import io.phenixdb.executor.value.ExpandedValue;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
@@ -44,6 +44,6 @@ public record ParameterEvaluator(int index, DataType type) implements ScalarEval
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    return ExpandedArray.flatten(context.parameter(index));
+    return ExpandedValue.flatten(context.parameter(index));
   }
 }

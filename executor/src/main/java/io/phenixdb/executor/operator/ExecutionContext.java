@@ -58,7 +58,7 @@ public final class ExecutionContext implements EvaluationContext {
   private static final int MAX_FORCED_SPILLS = 12;
 
   private final Transaction transaction;
-  private final @Nullable Object[] parameters;
+  private @Nullable Object[] parameters;
   private final Instant statementStart;
   private final SessionView session;
   private final SystemTables systemTables;
@@ -174,9 +174,9 @@ public final class ExecutionContext implements EvaluationContext {
     return with(values, session);
   }
 
-  /** Changes a parameter between two evaluations, and drops what was computed from it. */
-  public void setParameter(int index, @Nullable Object value) {
-    parameters[index] = value;
+  /** Replaces the parameters between two evaluations, and drops what was computed from them. */
+  public void setParameters(@Nullable Object[] values) {
+    parameters = values;
     once = null;
     memos = null;
   }

@@ -7,27 +7,17 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An array whose elements are assigned one by one, each in constant time. It belongs to one
- * variable of a routine, and may be the parameter of an expression.
- */
-public final class ExpandedArray {
+/** An array whose elements are assigned one by one, each in constant time. */
+public final class ExpandedArray extends ExpandedValue {
   private final List<@Nullable Object> elements;
-  private @Nullable Object @Nullable [] snapshot;
 
   public ExpandedArray(@Nullable Object[] initial) {
     elements = new ArrayList<>(Arrays.asList(initial));
   }
 
-  /** A value in the layout of its type, which later assignments do not change. */
-  public static @Nullable Object flatten(@Nullable Object value) {
-    if (!(value instanceof ExpandedArray array)) {
-      return value;
-    }
-    if (array.snapshot == null) {
-      array.snapshot = array.elements.toArray();
-    }
-    return array.snapshot;
+  @Override
+  Object copy() {
+    return elements.toArray();
   }
 
   /** The elements of an array in either form, without a copy; null for NULL. */
@@ -55,6 +45,12 @@ public final class ExpandedArray {
       elements.add(null);
     }
     elements.set(index, element);
-    snapshot = null;
+    changed();
+  }
+
+  /** Appends an element. */
+  public void add(@Nullable Object element) {
+    elements.add(element);
+    changed();
   }
 }

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,7 @@ final class AggregateFold {
   private final Statements statements;
   private final DataType stateType;
   private final List<DataType> types;
+  private final List<String> names;
   private final Sql transition;
 
   AggregateFold(
@@ -33,12 +33,9 @@ final class AggregateFold {
     String name =
         RoutineText.name(
             Objects.requireNonNull(function.traits().aggregate()).transition(), catalog);
-    this.transition =
-        Sql.ofExpression(
-            IntStream.rangeClosed(1, types.size() + 1)
-                .mapToObj(number -> "$" + number)
-                .collect(Collectors.joining(", ", name + "(", ")")),
-            1);
+    this.names =
+        IntStream.rangeClosed(1, types.size() + 1).mapToObj(number -> "$" + number).toList();
+    this.transition = Sql.ofExpression(name + "(" + String.join(", ", names) + ")", 1);
   }
 
   private DataType typeOf(String written) {
@@ -72,10 +69,10 @@ final class AggregateFold {
   }
 
   private @Nullable Object next(@Nullable Object state, @Nullable Object[] values) {
-    Scope scope = new Scope("", VariableConflict.ERROR, Map.of());
+    Scope scope = statements.compiled().scope("", VariableConflict.ERROR, Map.of());
     scope.declare("$1", new Value(stateType, state));
     for (int i = 0; i < types.size(); i++) {
-      scope.declare("$" + (i + 2), new Value(types.get(i), values[i]));
+      scope.declare(names.get(i + 1), new Value(types.get(i), values[i]));
     }
     return statements.value(transition, scope).as(stateType, statements.context());
   }

@@ -12,21 +12,13 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Declares variables and gives them values. Confined to one call. */
 final class Assignments {
   private static final int MAX_SUBSCRIPT = 1 << 24;
 
   private final Statements statements;
-
-  /** What the assignments that have run assign to, so that a loop looks each name up once. */
-  private final Map<Step.Assign, Found> targets = new IdentityHashMap<>(2);
-
-  /** The variable that a name means in a scope. */
-  private record Found(Scope scope, Variable variable) {}
 
   Assignments(Statements statements) {
     this.statements = statements;
@@ -87,29 +79,24 @@ final class Assignments {
   }
 
   void assign(Step.Assign assign, Scope scope) {
-    Variable target = target(assign, scope);
+    Variable target = target(assign.target(), scope);
     if (assign.element() instanceof Step.Element element
         && target instanceof Variable.Scalar array
         && array.type().type().component() instanceof DataType component) {
       int index = index(statements.number(element.subscript(), scope, "a subscript"));
       array.setElement(
           index, statements.value(element.value(), scope).as(component, statements.context()));
+    } else if (target instanceof Variable.Scalar growing
+        && growing.canGrow()
+        && statements.appendedTo(growing, assign.value(), scope) instanceof Value suffix) {
+      growing.append(suffix.boxed());
     } else {
       assign(target, assign.value(), scope);
     }
   }
 
-  private Variable target(Step.Assign assign, Scope scope) {
-    if (targets.get(assign) instanceof Found found && found.scope() == scope) {
-      return found.variable();
-    }
-    List<String> names = assign.target().names();
-    Variable variable = scope.require(names);
-    // A record gets new fields when its type changes, so they are looked up each time.
-    if (names.size() == 1) {
-      targets.put(assign, new Found(scope, variable));
-    }
-    return variable;
+  private Variable target(Step.Target target, Scope scope) {
+    return statements.compiled().slotOf(target).require(scope);
   }
 
   private void assign(Variable target, Sql value, Scope scope) {
@@ -122,8 +109,8 @@ final class Assignments {
 
   /** The row that an expression gives, which may be a variable. A text is read as a wanted type. */
   Row row(Sql expression, DeclaredType.Row wanted, Scope scope) {
-    List<String> names = expression.name();
-    return !names.isEmpty() && scope.find(names) instanceof Variable.Fields fields
+    return statements.compiled().slotOf(expression) instanceof Slot name
+            && name.in(scope) instanceof Variable.Fields fields
         ? fields.get()
         : Row.of(statements.value(expression, scope), wanted, statements.context());
   }
@@ -140,7 +127,7 @@ final class Assignments {
   /** Gives a row to one variable that is a row, or its values to several variables. */
   void assign(List<Step.Target> targets, Row row, Scope scope) {
     for (int i = 0; i < targets.size(); i++) {
-      Variable target = scope.require(targets.get(i).names());
+      Variable target = target(targets.get(i), scope);
       if (targets.size() == 1 && target instanceof Variable.Fields fields) {
         fields.assign(row, statements.context());
       } else {
@@ -149,11 +136,11 @@ final class Assignments {
     }
   }
 
-  void assign(List<String> target, Value value, Scope scope) {
-    set(scope.require(target), value);
+  void assign(Step.Target target, Value value, Scope scope) {
+    set(target(target, scope), value);
   }
 
-  private void set(Variable target, Value value) {
+  void set(Variable target, Value value) {
     target.assign(
         target instanceof Variable.Scalar scalar
             ? statements.named(value, scalar.type().reference())

@@ -44,12 +44,20 @@ final class Frame {
     this.topLevel = topLevel;
   }
 
-  /** The frame for the trigger's WHEN condition, which is a stored definition of its table. */
-  Frame ofCondition(TableDefinition table, Function<Catalog, @Nullable Binding> binding) {
+  /** The frame for a trigger's WHEN condition, which is a stored definition of its table. */
+  static Frame ofCondition(
+      InterpretedFunction function,
+      long owner,
+      TableDefinition table,
+      Function<Catalog, @Nullable Binding> binding) {
     Frame frame = new Frame(function, owner, false);
     frame.condition =
         session -> session.inside(table.name(), owner).bound(binding.apply(session.catalog()));
     return frame;
+  }
+
+  InterpretedFunction function() {
+    return function;
   }
 
   FunctionDefinition definition() {
@@ -104,8 +112,7 @@ final class Frame {
   }
 
   /** What its statements are planned with. */
-  PlanningContext planning(RoutineHost host) {
-    PlanningContext session = host.planning();
+  PlanningContext planning(PlanningContext session) {
     if (condition != null) {
       return condition.apply(session);
     }

@@ -143,8 +143,7 @@ final class Interpreter {
       case Step.Open open -> open(open, scope, true);
       case Step.Fetch fetch -> fetch(fetch, scope);
       case Step.Close close -> cursors.close(cursorName(close.cursor(), scope));
-      case Step.Diagnostics item ->
-          assignments.assign(item.target().names(), diagnostics(item), scope);
+      case Step.Diagnostics item -> assignments.assign(item.target(), diagnostics(item), scope);
       case Step.EndTransaction end ->
           followingDefinitions(scope, () -> endTransaction(end.commit()));
     }
@@ -155,6 +154,7 @@ final class Interpreter {
   private void followingDefinitions(Scope scope, Runnable work) {
     Catalog before = host.transaction().catalog();
     work.run();
+    statements.invalidate();
     Catalog now = host.transaction().catalog();
     if (!now.equals(before)) {
       assignments.followDefinitions(before, now, scope);
@@ -168,7 +168,9 @@ final class Interpreter {
 
   private Step.@Nullable Jump block(Block block, Scope outer) {
     try (Scope scope = outer.inner(block.label())) {
-      block.declarations().forEach(declaration -> assignments.declare(declaration, scope));
+      for (Block.Declaration declaration : block.declarations()) {
+        assignments.declare(declaration, scope);
+      }
       Step.Jump jump =
           block.handlers().isEmpty() ? steps(block.steps(), scope) : guarded(block, scope);
       return jump != null && !jump.label().isEmpty() && jump.label().equals(block.label())
@@ -190,7 +192,6 @@ final class Interpreter {
               .orElseThrow(() -> error);
       DatabaseException reported = host.reported(error);
       followingDefinitions(scope, undo);
-      statements.invalidate();
       Scope inner = scope.inner("");
       inner.declare("sqlstate", Value.of(reported.code()));
       inner.declare("sqlerrm", Value.of(reported.getMessage()));
@@ -272,7 +273,7 @@ final class Interpreter {
     long from = statements.number(loop.from(), outer, "the first bound of FOR");
     long to = statements.number(loop.to(), outer, "the second bound of FOR");
     long by = loop.step() == null ? 1 : statements.number(loop.step(), outer, "the BY of FOR");
-    if (by <= 0 || Stream.of(from, to, by).anyMatch(number -> number != number.intValue())) {
+    if (by <= 0 || from != (int) from || to != (int) to || by != (int) by) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT,
           "FOR takes bounds of type integer, and a BY that is greater than zero");
@@ -361,7 +362,7 @@ final class Interpreter {
         slices(array, loop.slice()),
         value -> {
           if (loop.targets().size() == 1) {
-            assignments.assign(loop.targets().getFirst().names(), value, scope);
+            assignments.assign(loop.targets().getFirst(), value, scope);
           } else {
             assignments.assign(
                 loop.targets(),
@@ -402,7 +403,8 @@ final class Interpreter {
       }
       results.add(given, true);
     } else if (results.type() instanceof DeclaredType.Scalar scalar) {
-      results.add(statements.named(statements.value(value, scope), scalar.reference()));
+      results.add(
+          statements.named(statements.value(value, scope), scalar.reference()), scalar.type());
     }
   }
 
@@ -481,13 +483,13 @@ final class Interpreter {
 
   private void call(Step.Call call, Scope scope) {
     Statements.First first =
-        statements.first(Step.Source.of(call.sql()), scope, Statements.ALL_ROWS);
+        statements.first(Step.Source.of(call.sql()), scope, RoutineSql.ALL_ROWS);
     List<List<String>> receivers =
         first.done().statement() instanceof Command.RunProcedure procedure
             ? procedure.receivers()
             : List.of();
     for (int i = 0; i < receivers.size(); i++) {
-      assignments.assign(receivers.get(i), first.row().get(i), scope);
+      assignments.set(scope.require(receivers.get(i)), first.row().get(i));
     }
   }
 
@@ -520,6 +522,5 @@ final class Interpreter {
           "invalid transaction termination: only a procedure or DO may end the transaction, outside of blocks with EXCEPTION and loops over changed rows, and without SECURITY DEFINER or SET");
     }
     host.endTransaction(commit);
-    statements.invalidate();
   }
 }

@@ -62,8 +62,9 @@ final class Results implements AutoCloseable {
             outputs.stream().map(output -> output.get().boxed()).toArray()));
   }
 
-  void add(Value value) {
-    add(new Row(single(value.type()), new @Nullable Object[] {value.boxed()}), false);
+  /** Adds a result of a scalar type. */
+  void add(Value value, DataType wanted) {
+    keep(new Row(single(wanted), new @Nullable Object[] {value.as(wanted, statements.context())}));
   }
 
   /** Adds a row that {@link Row#fitted fits} the result. */

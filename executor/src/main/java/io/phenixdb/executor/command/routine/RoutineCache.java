@@ -2,39 +2,36 @@ package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.monitor.workload.SessionStatistics;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
-import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.parser.expression.JsonPrecedence;
-import io.phenixdb.parser.routine.Body;
-import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.StatementPlanner;
+import io.phenixdb.planner.cache.literal.LiteralTemplate;
+import io.phenixdb.planner.cache.literal.TemplatePlan;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
+import io.phenixdb.planner.catalog.context.ExactSearch;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.optimizer.selectivity.ValueEstimates;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedExecution;
 import io.phenixdb.planner.plan.command.PlannedStatement;
-import io.phenixdb.planner.plan.command.StatementTag;
-import io.phenixdb.planner.plan.physical.Effects;
-import io.phenixdb.planner.plan.physical.Expression;
-import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
+import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.CatalogReads.Computed;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,17 +41,16 @@ import org.jspecify.annotations.Nullable;
 public final class RoutineCache {
   private static final int CAPACITY = 500;
 
-  /** A table that has grown asks for another plan. */
-  private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** The owner of all DO blocks. They share plans, which hold wherever their variables do. */
+  static final long ANONYMOUS = -1;
 
   private final StatementPlanner planner;
   private final PlanRunner runner;
   private final SessionStatistics statistics;
-  private final Map<Key, Computed<Prepared>> plans = recent();
+  private final Map<Key, Kept> plans = recent();
   private final Map<Key, Computed<DeclaredType>> types = recent();
   private final Map<Key, Computed<Boolean>> domains = recent();
-  private final Map<FunctionDefinition, Body> bodies = recent();
-  private long lastAnonymous;
+  private final Map<FunctionDefinition, CompiledRoutine> routines = recent();
   private long functionsVersion;
 
   /**
@@ -62,93 +58,51 @@ public final class RoutineCache {
    *
    * @param owner the id of the routine, or of the trigger, whose variables the text sees
    * @param body of the routine, which declares the variables and may have been replaced
+   * @param source a {@link RoutineSql}, a template with its limit, or the text of a type
    */
   private record Key(
       long owner,
       String body,
-      Sql sql,
-      int limit,
+      Object source,
       String user,
       List<String> searchPath,
       @Nullable DefinitionScope definition,
       boolean rowSecurity,
       boolean styledDates,
       boolean externalAccess,
+      ExactSearch exactSearch,
       OptimizerSettings optimizer) {
-    static Key of(@Nullable Frame frame, Sql sql, int limit, PlanningContext context) {
+    static Key of(@Nullable Frame frame, Object source, PlanningContext context) {
+      boolean shared = frame == null || frame.owner() == ANONYMOUS;
       return new Key(
           frame == null ? 0 : frame.owner(),
-          frame == null ? "" : frame.definition().body(),
-          sql,
-          limit,
+          frame == null || shared ? "" : frame.definition().body(),
+          shared && source instanceof RoutineSql sql ? sql.anywhere() : source,
           context.user(),
           context.searchPath(),
           context.definition(),
           context.rowSecurity(),
           context.styledDates(),
           context.externalAccess(),
+          context.exactSearch(),
           context.optimizer());
     }
   }
 
   /**
-   * A statement that is ready to run.
+   * A plan and what it depends on.
    *
-   * @param type of its rows; without fields where it has none
-   * @param callsRoutine whether it calls an interpreted function
-   * @param readsTables false if it only computes with variables
-   * @param tracker counts its executions for the advisor; null unless it reads or writes tables
+   * @param plan null for a template that cannot stand for its statements
    */
-  record Prepared(
-      EmbeddedPlan plan,
-      DeclaredType.Row type,
-      @Nullable CompiledPlan query,
-      @Nullable CompiledModification modification,
-      boolean callsRoutine,
-      boolean readsTables,
-      @Nullable StatementTracker tracker,
-      long plannedNanos) {
-
-    /**
-     * Whether it can run again. A procedure may have committed, and COPY has consumed its input.
-     */
-    boolean isRepeatable() {
-      return !(plan.statement() instanceof Command.RunProcedure
-          || plan.statement() instanceof Command.CopyFrom);
-    }
-
-    /**
-     * The values of its parameters; null when the variables have other types than it was planned
-     * for.
-     */
-    @Nullable Object @Nullable [] parameters(Scope scope, RoutineHost host) {
-      if (!plan.tables().isEmpty() && !plan.tables().equals(scope.tables())) {
-        return null;
-      }
-      List<EmbeddedPlan.Binding> bindings = plan.bindings();
-      List<DataType> wanted = plan.statement().parameters();
-      @Nullable Object[] values = new @Nullable Object[bindings.size()];
-      for (int i = 0; i < values.length; i++) {
-        EmbeddedPlan.Binding binding = bindings.get(i);
-        Value value =
-            switch (scope.find(binding.names())) {
-              case Variable.Scalar scalar when scalar.type().equals(binding.type()) ->
-                  scalar.whole();
-              case Variable.Fields row when row.type().equals(binding.type()) ->
-                  binding.field() == EmbeddedPlan.Binding.WHOLE
-                      ? row.whole()
-                      : row.field(binding.field()).whole();
-              case null, default -> null;
-            };
-        if (value == null) {
-          return null;
-        }
-        values[i] =
-            i >= wanted.size() || value.type().equals(wanted.get(i))
-                ? value.boxed()
-                : value.as(wanted.get(i), host.execution(values));
-      }
-      return values;
+  private record Kept(
+      @Nullable RoutinePlan plan,
+      CatalogReads catalog,
+      VariableReads variables,
+      ValueEstimates estimates) {
+    boolean holds(Frame frame, PlanningContext context, Scope scope) {
+      return (plan == null || plan.isRecent())
+          && catalog.holdIn(context.catalog())
+          && (frame.owner() != ANONYMOUS || variables.holdIn(scope));
     }
   }
 
@@ -170,20 +124,13 @@ public final class RoutineCache {
     };
   }
 
-  /** An id that keeps the plans of one DO apart from all others. */
-  long anonymousOwner() {
-    return --lastAnonymous;
+  CompiledRoutine compiled(FunctionDefinition function) {
+    return routines.computeIfAbsent(function, CompiledRoutine::new);
   }
 
-  Body body(FunctionDefinition function) {
-    return bodies.computeIfAbsent(
-        function,
-        key ->
-            switch (function.language()) {
-              case PLPGSQL -> Body.ofPlpgsql(function.body());
-              case SQL ->
-                  Body.ofSql(function.body(), !FunctionDefinition.VOID.equals(function.result()));
-            });
+  /** Changes with the Java functions. */
+  long functionsVersion() {
+    return planner.functions().version();
   }
 
   DeclaredType type(String text, PlanningContext context) {
@@ -199,7 +146,7 @@ public final class RoutineCache {
       String text,
       PlanningContext context,
       BiFunction<String, PlanningContext, T> planning) {
-    Key key = Key.of(null, new Sql(text, 0), Statements.ALL_ROWS, context);
+    Key key = Key.of(null, text, context);
     Computed<T> known = cache.get(key);
     if (known == null || !known.reads().holdIn(context.catalog())) {
       known = context.recording(recorded -> planning.apply(text, recorded));
@@ -209,7 +156,7 @@ public final class RoutineCache {
   }
 
   private void forgetPlansOfOtherFunctions() {
-    long version = planner.functions().version();
+    long version = functionsVersion();
     if (version != functionsVersion) {
       plans.clear();
       functionsVersion = version;
@@ -217,32 +164,81 @@ public final class RoutineCache {
   }
 
   /** The plan that was made last for a statement, if it is recent; else null. */
-  @Nullable Prepared find(Frame frame, Sql sql, int limit, PlanningContext context) {
+  @Nullable RoutinePlan find(Frame frame, RoutineSql sql, PlanningContext context, Scope scope) {
     forgetPlansOfOtherFunctions();
-    Computed<Prepared> found = plans.get(Key.of(frame, sql, limit, context));
-    return found != null
-            && System.nanoTime() - found.value().plannedNanos() < VALID_NANOS
-            && found.reads().holdIn(context.catalog())
-        ? found.value()
+    Kept kept = plans.get(Key.of(frame, sql, context));
+    return kept != null && kept.holds(frame, context, scope) ? kept.plan() : null;
+  }
+
+  /** Plans a statement. Those of EXECUTE and DO share a plan if they differ only in literals. */
+  RoutinePlan prepare(
+      Frame frame, RoutineSql sql, PlanningContext context, Scope scope, RoutineHost host) {
+    forgetPlansOfOtherFunctions();
+    boolean varies =
+        sql.origin() == RoutineSql.Origin.EXECUTE
+            || (sql.origin() == RoutineSql.Origin.STATEMENT && frame.owner() == ANONYMOUS);
+    if (varies
+        && planner.template(sql.sql().text(), context.catalog()) instanceof LiteralTemplate template
+        && planOf(template, sql.limit(), frame, context, scope) instanceof RoutinePlan shared
+        && host.literals(template, shared.plan().statement().parameters())
+            instanceof Object[] values) {
+      return shared.withLiterals(values);
+    }
+    return planAsWritten(frame, sql, context, scope, host);
+  }
+
+  /** Null if the statement is to be planned as it is written. */
+  private @Nullable RoutinePlan planOf(
+      LiteralTemplate template, int limit, Frame frame, PlanningContext context, Scope scope) {
+    Key key = Key.of(frame, List.of(template.key(), limit), context);
+    Kept kept = plans.get(key);
+    if (kept == null || !kept.holds(frame, context, scope)) {
+      VariableReads variables = new VariableReads(scope.conflict());
+      Computed<Optional<TemplatePlan>> computed =
+          recording(
+              frame,
+              context,
+              in -> Optional.ofNullable(planner.plan(template, in, variables.recording(scope))));
+      TemplatePlan planned = computed.value().orElse(null);
+      kept =
+          planned == null
+              ? new Kept(null, computed.reads(), variables, ValueEstimates.NONE)
+              : new Kept(
+                  compile(
+                      new EmbeddedPlan(planned.statement(), List.of(), scope.tables()),
+                      limit,
+                      context,
+                      scope,
+                      true),
+                  computed.reads(),
+                  variables,
+                  planned.estimates());
+      plans.put(key, kept);
+    }
+    return kept.estimates().holdFor(template.values())
+            && kept.plan() instanceof RoutinePlan plan
+            && plan.plan().tables().equals(scope.tables())
+        ? plan
         : null;
   }
 
-  /**
-   * Plans a statement. A command is not kept: a definition carries the ids of objects that are made
-   * once. Nor is an EXECUTE, whose name may be prepared anew.
-   */
-  Prepared prepare(
-      Frame frame, Sql sql, int limit, PlanningContext context, Scope scope, RoutineHost host) {
-    forgetPlansOfOtherFunctions();
+  private static <T> Computed<T> recording(
+      Frame frame, PlanningContext context, Function<PlanningContext, T> planning) {
+    return JsonPrecedence.parsing(frame.bindsJsonTightly(), () -> context.recording(planning));
+  }
+
+  /** The plan of SQL's EXECUTE is not kept, because its name may be prepared anew. */
+  private RoutinePlan planAsWritten(
+      Frame frame, RoutineSql sql, PlanningContext context, Scope scope, RoutineHost host) {
+    String text = sql.sql().text();
+    VariableReads variables = new VariableReads(scope.conflict());
     Computed<EmbeddedPlan> computed =
-        JsonPrecedence.parsing(
-            frame.bindsJsonTightly(),
-            () -> context.recording(recorded -> planner.plan(sql.text(), recorded, scope)));
+        recording(frame, context, in -> planner.plan(text, in, variables.recording(scope)));
     EmbeddedPlan plan = computed.value();
-    boolean kept = !(plan.statement() instanceof Command.ExecuteNamed);
+    boolean mayKeep = !(plan.statement() instanceof Command.ExecuteNamed);
     if (plan.statement() instanceof Command.ExecuteNamed(String name)) {
       NamedExecution named =
-          planner.plan(sql.text(), context, ParameterCasts.NONE, host.namedStatement(name));
+          planner.plan(text, context, ParameterCasts.NONE, host.namedStatement(name));
       if (named.arguments() != null) {
         throw new DatabaseException(
             SqlState.FEATURE_NOT_SUPPORTED,
@@ -257,60 +253,19 @@ public final class RoutineCache {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED, "a routine cannot COPY from or to the client");
     }
-    StatementTracker tracker = StatementTracker.ofRoutine(statistics, context, plan, scope);
-    long now = System.nanoTime();
-    Prepared prepared =
-        switch (plan.statement()) {
-          case PlannedStatement.Query query ->
-              new Prepared(
-                  plan,
-                  DeclaredType.Row.of(query.columns()),
-                  runner.under(context.optimizer()).compile(limited(query.plan(), limit)),
-                  null,
-                  Effects.callsRoutine(query.plan(), function -> true),
-                  Effects.readsTables(query.plan()),
-                  tracker,
-                  now);
-          case PlannedStatement.Modification change ->
-              new Prepared(
-                  plan,
-                  DeclaredType.Row.of(change.columns()),
-                  null,
-                  runner.under(context.optimizer()).compile(limited(change, limit)),
-                  Effects.callsRoutine(change.plan(), function -> true),
-                  true,
-                  tracker,
-                  now);
-          default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, true, null, now);
-        };
-    if (kept && (prepared.query() != null || prepared.modification() != null)) {
-      plans.put(Key.of(frame, sql, limit, context), new Computed<>(prepared, computed.reads()));
+    RoutinePlan prepared = compile(plan, sql.limit(), context, scope, mayKeep);
+    if (prepared.isKept()) {
+      plans.put(
+          Key.of(frame, sql, context),
+          new Kept(prepared, computed.reads(), variables, ValueEstimates.NONE));
     }
     return prepared;
   }
 
-  /** A query that makes its calls and takes its locks for its first rows alone. */
-  private static PhysicalPlan limited(PhysicalPlan query, int limit) {
-    return limit == Statements.ALL_ROWS || !Effects.of(query)
-        ? query
-        : new PhysicalPlan.Limit(
-            query,
-            new Expression.Constant((long) limit, DataType.BIGINT),
-            null,
-            query.columns(),
-            query.notes());
-  }
-
-  private static PlannedStatement.Modification limited(
-      PlannedStatement.Modification change, int limit) {
-    return change.plan() instanceof ModifyPlan.WithModifications all
-            && StatementTag.of(change).equals(StatementTag.SELECT)
-        ? new PlannedStatement.Modification(
-            new ModifyPlan.WithModifications(
-                all.parts(), limited(all.last(), limit), all.columns(), all.notes(), Set.of()),
-            change.columns(),
-            change.parameters())
-        : change;
+  private RoutinePlan compile(
+      EmbeddedPlan plan, int limit, PlanningContext context, Scope scope, boolean mayKeep) {
+    StatementTracker tracker = StatementTracker.ofRoutine(statistics, context, plan, scope);
+    return RoutinePlan.of(plan, limit, runner.under(context.optimizer()), tracker, mayKeep);
   }
 
   /** Compiles the query for the arguments of a CALL. */

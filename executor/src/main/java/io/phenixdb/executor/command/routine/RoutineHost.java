@@ -2,12 +2,15 @@ package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.transaction.Cursors;
+import io.phenixdb.planner.cache.literal.LiteralTemplate;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -23,6 +26,15 @@ public interface RoutineHost {
 
   /** What planning depends on now. */
   PlanningContext planning();
+
+  /** Changes whenever {@link #planning} may, unless the view or the catalog changes instead. */
+  long planningVersion();
+
+  /** The session as statements see it now. A change of the role or of a setting replaces it. */
+  SessionView view();
+
+  /** The values of a template in the layouts of its parameters; null if one does not fit. */
+  @Nullable Object @Nullable [] literals(LiteralTemplate template, List<DataType> types);
 
   /** A context to run a plan in. */
   ExecutionContext execution(@Nullable Object[] parameters);

@@ -8,14 +8,15 @@ import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
-import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
@@ -33,12 +34,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +56,7 @@ public final class RoutineRunner implements Routines {
   private final TriggerRelations relations;
   final CallStack stack = new CallStack();
   private int triggerDepth;
+  private @Nullable RoutineEnvironment environment;
 
   /** The lost race that a statement has given up on, which the statements around it pass on. */
   private @Nullable DatabaseException abandoned;
@@ -67,6 +67,21 @@ public final class RoutineRunner implements Routines {
     this.relations = new TriggerRelations(this);
     this.cache = cache;
     this.cursors = new RoutineCursors(host);
+  }
+
+  /** The environment that holds now. */
+  RoutineEnvironment environment() {
+    if (environment == null || !environment.holds()) {
+      environment = new RoutineEnvironment(host, cache);
+    }
+    return environment;
+  }
+
+  /** See {@link RoutineEnvironment#forgetContext}. */
+  void forgetContext() {
+    if (environment != null) {
+      environment.forgetContext();
+    }
   }
 
   @Override
@@ -91,10 +106,10 @@ public final class RoutineRunner implements Routines {
               .over(arguments[0], rows)
           : arguments[0];
     }
-    boolean skipped = definition.strict() && Arrays.stream(arguments).anyMatch(Objects::isNull);
+    boolean skipped = definition.strict() && Arrays.asList(arguments).contains(null);
     List<Row> rows =
         skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments, types);
-    ExecutionContext context = host.execution(arguments);
+    ExecutionContext context = environment().context();
     if (!skipped && FunctionDefinition.VOID.equals(definition.result())) {
       DeclaredType.Row nothing =
           new DeclaredType.Row(List.of(new DeclaredType.Field("", DataType.VARCHAR)));
@@ -102,11 +117,11 @@ public final class RoutineRunner implements Routines {
       boolean isNull = definition.language() == FunctionDefinition.Language.SQL;
       rows = List.of(new Row(nothing, new @Nullable Object[] {isNull ? null : new byte[0]}));
     }
-    if (RoutineTypes.isRecord(String.valueOf(definition.result()))
+    if (type.component() instanceof DataType element
+        && element.row() instanceof RowType listed
+        && RoutineTypes.isRecord(String.valueOf(definition.result()))
         && definition.outputs().isEmpty()
-        && definition.language() == FunctionDefinition.Language.PLPGSQL
-        && type.component() instanceof DataType element
-        && element.row() instanceof RowType listed) {
+        && definition.language() == FunctionDefinition.Language.PLPGSQL) {
       rows =
           rows.stream()
               .map(row ->
@@ -169,7 +184,7 @@ public final class RoutineRunner implements Routines {
     List<Row> rows =
         invoke(
             new Frame(
-                call.procedure(), isBlock ? cache.anonymousOwner() : definition.id(), topLevel),
+                call.procedure(), isBlock ? RoutineCache.ANONYMOUS : definition.id(), topLevel),
             arguments,
             i -> requireNonNull(call.arguments()).columns().get(i).type());
     if (call.columns().isEmpty()) {
@@ -185,34 +200,24 @@ public final class RoutineRunner implements Routines {
   private List<Row> invoke(Frame frame, @Nullable Object[] arguments, IntFunction<DataType> types) {
     FunctionDefinition function = frame.definition();
     Statements statements = new Statements(this, host, cache, frame);
-    Scope scope = new Scope(function.name().name(), cache.body(function).conflict(), Map.of());
+    CompiledRoutine compiled = statements.compiled();
+    Scope scope = compiled.scope(function.name().name(), compiled.body().conflict(), Map.of());
     List<Supplier<Value>> outputs = new ArrayList<>();
     List<DeclaredType.Field> fields = new ArrayList<>();
-    boolean procedural = frame.isProcedural();
-    int given = 0;
-    int number = 0;
-    for (FunctionDefinition.Parameter parameter :
-        Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
-      boolean column = number >= function.parameters().size();
-      boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
-      boolean passed = input || function.traits().procedure();
-      Variable variable =
-          variable(
-              function,
-              parameter,
-              input ? new Value(types.apply(given), arguments[given]) : null,
-              statements);
+    for (CompiledRoutine.Formal formal : compiled.formals()) {
+      FunctionDefinition.Parameter parameter = formal.parameter();
+      int position = formal.argument();
+      Value argument = position < 0 ? null : new Value(types.apply(position), arguments[position]);
+      Variable variable = variable(function, parameter, argument, statements);
       statements.constrain(variable, parameter.type());
-      if (input) {
+      if (argument != null) {
         variable.restrict(false, false);
       }
-      given += passed ? 1 : 0;
-      number++;
-      if (procedural || input) {
-        scope.declare("$" + (procedural ? number : given), variable);
+      if (formal.alias() instanceof String alias) {
+        scope.declare(alias, variable);
         scope.declare(parameter.name(), variable);
       }
-      if (column || parameter.isOutput()) {
+      if (formal.isOutput()) {
         outputs.add(variable::whole);
         fields.add(new DeclaredType.Field(parameter.name(), variable.whole().type()));
       }
@@ -250,7 +255,7 @@ public final class RoutineRunner implements Routines {
         yield new Variable.Scalar(
             parameter.name(),
             scalar,
-            inside(function, () -> statements.named(oid, reference)).boxed());
+            inside(function, statements, () -> statements.named(oid, reference)).boxed());
       }
       case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar, value);
       case DeclaredType.Row row -> {
@@ -265,6 +270,7 @@ public final class RoutineRunner implements Routines {
 
   private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
     FunctionDefinition function = frame.definition();
+    Body body = statements.compiled().body();
     stack.frames.add(frame);
     try (results;
         scope;
@@ -279,9 +285,9 @@ public final class RoutineRunner implements Routines {
       }
       return inside(
           function,
+          statements,
           () -> {
-            new Interpreter(host, frame, statements, results, cursors, stack)
-                .run(cache.body(function), scope);
+            new Interpreter(host, frame, statements, results, cursors, stack).run(body, scope);
             return results.rows();
           });
     } catch (DatabaseException error) {
@@ -293,11 +299,19 @@ public final class RoutineRunner implements Routines {
   }
 
   /** Does something with the user and the settings of a routine. */
-  private <T> T inside(FunctionDefinition function, Supplier<T> work) {
+  private <T> T inside(FunctionDefinition function, Statements statements, Supplier<T> work) {
+    FunctionDefinition.Options options = function.traits();
+    if (!options.definer() && options.settings().isEmpty()) {
+      return work.get();
+    }
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id());
-    String user =
-        function.traits().definer() ? host.transaction().catalog().access().owner(object) : null;
-    return host.as(user, function.traits().settings(), work);
+    String user = options.definer() ? host.transaction().catalog().access().owner(object) : null;
+    statements.unlink();
+    try {
+      return host.as(user, options.settings(), work);
+    } finally {
+      statements.unlink();
+    }
   }
 
   /** Fires a trigger as the role that has deferred it, unless it has been dropped since. */
@@ -340,13 +354,22 @@ public final class RoutineRunner implements Routines {
   /** Evaluates a condition over OLD and NEW. */
   boolean holds(TriggerCall call, String condition, Function<Catalog, @Nullable Binding> binding) {
     Statements statements = overRows(call, binding);
-    return statements.holds(
-        Sql.ofExpression(condition, -1), TriggerVariables.ofCondition(call, statements.context()));
+    return statements.holds(Sql.ofExpression(condition, -1), rowsOf(call, statements));
+  }
+
+  /** The variables of an expression that reads only OLD and NEW. */
+  Scope rowsOf(TriggerCall call, Statements statements) {
+    ExecutionContext context = statements.context();
+    return environment()
+        .link(call)
+        .variables(call.trigger().relationId(), context)
+        .declareIn(
+            statements.compiled().scope("", VariableConflict.ERROR, Map.of()), call, context);
   }
 
   /** Runs the stored expressions of a trigger's table over OLD and NEW. */
   Statements overRows(TriggerCall call, Function<Catalog, @Nullable Binding> binding) {
-    return new Statements(this, host, cache, frame(call).ofCondition(call.table(), binding));
+    return new Statements(this, host, cache, environment().link(call).overRows(binding));
   }
 
   /**
@@ -356,16 +379,15 @@ public final class RoutineRunner implements Routines {
    * @return the row that its function returns, without hidden columns; null for NULL
    */
   @Nullable Row fire(TriggerCall call, Map<String, Rows> tables) {
-    Frame frame = frame(call);
+    LinkedTrigger trigger = environment().link(call);
+    Frame frame = trigger.frame();
     Statements statements = new Statements(this, host, cache, frame);
     long relationId = relations.of(call, frame.definition().body());
+    CompiledRoutine compiled = statements.compiled();
+    TriggerVariables variables = trigger.variables(relationId, statements.context());
     Scope scope =
-        TriggerVariables.of(
-            call,
-            relationId,
-            cache.body(frame.definition()).conflict(),
-            tables,
-            statements.context());
+        variables.declareIn(
+            compiled.scope("", compiled.body().conflict(), tables), call, statements.context());
     boolean counts = call.trigger().before() && call.trigger().eachRow();
     triggerDepth++;
     try {
@@ -375,11 +397,7 @@ public final class RoutineRunner implements Routines {
               statements,
               scope,
               new Results(
-                  counts
-                      ? TriggerVariables.type(call.table(), relationId)
-                      : DeclaredType.Row.RECORD,
-                  List.of(),
-                  statements));
+                  counts ? variables.rowType() : DeclaredType.Row.RECORD, List.of(), statements));
       return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
     } finally {
       triggerDepth--;
@@ -399,14 +417,6 @@ public final class RoutineRunner implements Routines {
   @Override
   public int triggerDepth() {
     return triggerDepth;
-  }
-
-  private Frame frame(TriggerCall call) {
-    FunctionDefinition function = TriggerFunctions.of(call.trigger(), host.transaction().catalog());
-    return new Frame(
-        new InterpretedFunction(function, InterpretedFunction.Shape.VALUE, null),
-        call.trigger().id(),
-        false);
   }
 
   /** Whether a statement should run again after a failure of its n-th run. */

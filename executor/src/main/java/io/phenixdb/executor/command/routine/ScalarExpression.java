@@ -1,87 +1,194 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.executor.compiler.ExpressionCompiler;
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.TextFunction;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Effects;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.storage.column.type.DataType;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An expression that only computes with variables. It is evaluated without running a statement.
- * Confined to one call.
+ * Confined to the session.
  */
 final class ScalarExpression {
   private final Evaluator evaluator;
   private final DataType type;
-  private final List<EmbeddedPlan.Binding> bindings;
-  private final Variable.Scalar[] variables;
-  private final ExecutionContext context;
+  private final Slot[] slots;
+  private final DeclaredType[] types;
+  private final boolean callsRoutine;
+  private final boolean isConstant;
 
-  /** A record gets new fields when its type changes, so they are looked up each time. */
-  private final boolean readsFields;
+  /**
+   * For {@code variable || x} and {@code array_append(variable, x)}, what computes x; else null.
+   */
+  private @Nullable ScalarExpression suffix;
 
-  private @Nullable Scope scope;
+  /** The parameter that the suffix is appended to. */
+  private int extended;
 
   private ScalarExpression(
-      Evaluator evaluator, RoutineCache.Prepared prepared, ExecutionContext context) {
-    this.evaluator = evaluator;
-    this.type = prepared.type().fields().getFirst().type();
-    this.bindings = prepared.plan().bindings();
-    this.readsFields = bindings.stream().anyMatch(binding -> binding.names().size() > 1);
-    this.variables = new Variable.Scalar[bindings.size()];
-    this.context = context.with(new @Nullable Object[variables.length]);
+      Expression value, DataType type, Slot[] slots, DeclaredType[] types, boolean callsRoutine) {
+    this.evaluator =
+        new ExpressionCompiler(
+                _ -> {
+                  throw new IllegalStateException("a scalar expression has no subquery");
+                })
+            .compile(value);
+    this.type = type;
+    this.slots = slots;
+    this.types = types;
+    this.callsRoutine = callsRoutine;
+    this.isConstant = evaluator.constant();
   }
 
-  /** Null if the statement is anything else. */
+  /** Null if the query is anything else. */
   static @Nullable ScalarExpression of(
-      RoutineCache.Prepared prepared, Supplier<ExecutionContext> context) {
-    if (prepared.readsTables()
-        || prepared.callsRoutine()
-        || !(prepared.query() instanceof CompiledPlan query)
-        || !(query.onlyValue() instanceof Evaluator evaluator)) {
+      PlannedStatement.Query query, List<EmbeddedPlan.Binding> bindings, List<Slot> slots) {
+    if (!(onlyValue(query.plan()) instanceof Expression value)
+        || !standsAlone(value)
+        || !bindings.stream().allMatch(binding -> binding.type() instanceof DeclaredType.Scalar)
+        || !bindings.stream()
+            .map(EmbeddedPlan.Binding::valueType)
+            .toList()
+            .equals(query.parameters())) {
       return null;
     }
-    Iterator<DataType> wanted = prepared.plan().statement().parameters().iterator();
-    for (EmbeddedPlan.Binding binding : prepared.plan().bindings()) {
-      if (!wanted.hasNext()
-          || !(binding.type() instanceof DeclaredType.Scalar scalar)
-          || !scalar.type().equals(wanted.next())) {
-        return null;
-      }
+    ScalarExpression whole =
+        new ScalarExpression(
+            value,
+            DeclaredType.Row.of(query.columns()).fields().getFirst().type(),
+            slots.toArray(Slot[]::new),
+            bindings.stream().map(EmbeddedPlan.Binding::type).toArray(DeclaredType[]::new),
+            Effects.callsRoutine(query.plan(), _ -> true));
+    if (whole.type.equals(value.type()) && whole.appended(value) instanceof Expression rest) {
+      whole.suffix =
+          new ScalarExpression(rest, rest.type(), whole.slots, whole.types, whole.callsRoutine);
     }
-    return new ScalarExpression(evaluator, prepared, context.get());
+    return whole;
+  }
+
+  /** The expression of a query for one value without FROM; else null. */
+  private static @Nullable Expression onlyValue(PhysicalPlan plan) {
+    PhysicalPlan source = plan instanceof PhysicalPlan.Project project ? project.input() : plan;
+    if (plan.columns().size() != 1
+        || !(source instanceof PhysicalPlan.Values values)
+        || values.rows().size() != 1
+        || !values.rows().getFirst().stream().allMatch(Expression.Constant.class::isInstance)) {
+      return null;
+    }
+    Expression value =
+        (plan instanceof PhysicalPlan.Project project
+                ? project.expressions()
+                : values.rows().getFirst())
+            .getFirst();
+    return value.type().equals(plan.columns().getFirst().type()) ? value : null;
+  }
+
+  /** Whether an expression reads neither a column nor a subquery. */
+  private static boolean standsAlone(Expression expression) {
+    return switch (expression) {
+      case Expression.Column _, Expression.ScalarSubquery _, Expression.ExistsSubquery _ -> false;
+      case Expression.Constant _, Expression.Parameter _, Expression.NextValue _ -> true;
+      case Expression.Cast cast -> standsAlone(cast.operand());
+      case Expression.Call call -> standAlone(call.arguments());
+      case Expression.InList list -> standsAlone(list.operand()) && standAlone(list.values());
+      case Expression.Case choice ->
+          standAlone(choice.conditions())
+              && standAlone(choice.results())
+              && standsAlone(choice.otherwise());
+    };
+  }
+
+  private static boolean standAlone(List<Expression> expressions) {
+    return expressions.stream().allMatch(ScalarExpression::standsAlone);
   }
 
   /**
-   * Finds its variables in a scope; false if they do not have the types that it was planned for.
+   * What a value appends to a parameter, which becomes {@link #extended}; null for other values.
    */
-  boolean bindTo(Scope current) {
-    return (current == scope && !readsFields) || findVariables(current);
-  }
-
-  private boolean findVariables(Scope current) {
-    scope = null;
-    for (int i = 0; i < variables.length; i++) {
-      EmbeddedPlan.Binding binding = bindings.get(i);
-      if (!(current.find(binding.names()) instanceof Variable.Scalar variable)
-          || (variable != variables[i] && !variable.type().equals(binding.type()))) {
-        return false;
+  private @Nullable Expression appended(Expression value) {
+    if (!(value instanceof Expression.Call call) || call.arguments().isEmpty()) {
+      return null;
+    }
+    List<Expression> operands = new ArrayList<>(call.arguments());
+    boolean ofText = call.function() == TextFunction.CONCAT && call.type().equals(DataType.VARCHAR);
+    Expression start;
+    if (operands.getFirst() instanceof Expression.Parameter first
+        && first.type().equals(call.type())) {
+      extended = first.index();
+      start = new Expression.Constant(new byte[0], DataType.VARCHAR);
+      if (call.function() == ArrayFunction.ARRAY_APPEND) {
+        DataType element = operands.getLast().type();
+        return element.equals(call.type().component()) && element.component() == null
+            ? operands.getLast()
+            : null;
       }
-      variables[i] = variable;
+    } else {
+      start =
+          ofText && operands.getFirst().type().equals(call.type())
+              ? appended(operands.getFirst())
+              : null;
     }
-    scope = current;
-    return true;
+    if (!ofText || start == null) {
+      return null;
+    }
+    operands.set(0, start);
+    return new Expression.Call(call.function(), operands, call.type());
   }
 
-  Value evaluate() {
-    for (int i = 0; i < variables.length; i++) {
-      context.setParameter(i, variables[i].asParameter());
+  boolean callsRoutine() {
+    return callsRoutine;
+  }
+
+  /** Whether it may change the session or the database. */
+  boolean mayHaveEffects() {
+    return callsRoutine || !isConstant;
+  }
+
+  /** What it appends to a variable, if its value is that variable with something appended. */
+  @Nullable ScalarExpression suffixOf(Variable.Scalar variable, Scope scope) {
+    return suffix != null && slots[extended].in(scope) == variable ? suffix : null;
+  }
+
+  /** The values of its variables; null if they do not have the types that it was planned for. */
+  @SuppressWarnings("ReferenceEquality")
+  @Nullable Object @Nullable [] parameters(Scope scope) {
+    @Nullable Object[] values = new @Nullable Object[slots.length];
+    for (int i = 0; i < values.length; i++) {
+      if (!(slots[i].in(scope) instanceof Variable.Scalar variable)) {
+        return null;
+      }
+      if (variable.type() != types[i]) {
+        if (!variable.type().equals(types[i])) {
+          return null;
+        }
+        types[i] = variable.type();
+      }
+      values[i] = variable.asParameter();
     }
-    return new Value(type, evaluator.value(context));
+    return values;
+  }
+
+  /** Its value. The context is shared, so an expression that may run routines takes a copy. */
+  Value evaluate(@Nullable Object[] parameters, ExecutionContext shared) {
+    if (!mayHaveEffects()) {
+      shared.setParameters(parameters);
+      return new Value(type, evaluator.value(shared));
+    }
+    ExecutionContext own = shared.with(parameters);
+    own.checkCancelled();
+    own.keepToThread();
+    return new Value(type, BoxedValues.get(evaluator.evaluate(Evaluator.ONE_ROW, own), 0));
   }
 }

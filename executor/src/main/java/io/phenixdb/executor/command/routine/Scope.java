@@ -1,5 +1,7 @@
 package io.phenixdb.executor.command.routine;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
@@ -7,6 +9,7 @@ import io.phenixdb.planner.rewrite.routine.Variables;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,44 +18,68 @@ import org.jspecify.annotations.Nullable;
 
 /** The variables of a block, a loop or a routine, within those around it. Confined to one call. */
 final class Scope implements Variables, AutoCloseable {
+  private static final Variable[] NONE = {};
+
   private final @Nullable Scope outer;
-  private final String label;
+
   private final VariableConflict conflict;
   private final Map<String, Rows> tables;
-  private final Map<String, Variable> variables = new HashMap<>();
+  private ScopeLayout layout;
+  private Variable[] variables = NONE;
 
-  /** What closes the cursor that each variable has opened last. */
-  private final Map<String, Runnable> closers = new HashMap<>();
+  /** What closes the cursor that each variable has opened last; null while there is none. */
+  private @Nullable Map<String, Runnable> closers;
 
   /**
-   * The outermost scope.
+   * An outermost scope.
    *
-   * @param label what may qualify its names
    * @param tables the transition tables by their names
    */
-  Scope(String label, VariableConflict conflict, Map<String, Rows> tables) {
-    this(null, label, conflict, tables);
+  Scope(ScopeLayout layout, VariableConflict conflict, Map<String, Rows> tables) {
+    this(null, layout, conflict, tables);
   }
 
   private Scope(
-      @Nullable Scope outer, String label, VariableConflict conflict, Map<String, Rows> tables) {
+      @Nullable Scope outer,
+      ScopeLayout layout,
+      VariableConflict conflict,
+      Map<String, Rows> tables) {
     this.outer = outer;
-    this.label = label;
+    this.layout = layout;
     this.conflict = conflict;
     this.tables = tables;
   }
 
-  Scope inner(String innerLabel) {
-    return new Scope(this, innerLabel, conflict, tables);
+  Scope inner(String label) {
+    return new Scope(this, layout.inner(label), conflict, tables);
   }
 
   /** A scope without these variables, for the text of an EXECUTE. */
   Scope apart() {
-    return new Scope("", VariableConflict.ERROR, tables);
+    return outer != null
+        ? outer.apart()
+        : new Scope(requireNonNull(layout.outer).inner(""), VariableConflict.ERROR, tables);
+  }
+
+  ScopeLayout layout() {
+    return layout;
+  }
+
+  /** A variable of the scope that lies some levels further out. */
+  Variable variable(int depth, int position) {
+    Scope scope = this;
+    for (int i = 0; i < depth; i++) {
+      scope = requireNonNull(scope.outer);
+    }
+    return scope.variables[position];
   }
 
   <T extends Variable> T declare(String name, T variable) {
-    variables.put(name, variable);
+    if (layout.size == variables.length) {
+      variables = Arrays.copyOf(variables, 2 * variables.length + 4);
+    }
+    variables[layout.size] = variable;
+    layout = layout.with(name, variable instanceof Variable.Fields);
     return variable;
   }
 
@@ -61,40 +88,9 @@ final class Scope implements Variables, AutoCloseable {
     return declare(name, new Variable.Scalar(name, value.type(), value.boxed()));
   }
 
-  /** The variable or field that a name means, or null. */
-  @Nullable Variable find(List<String> names) {
-    String first = names.get(0);
-    boolean qualified = names.size() > 1;
-    for (Scope scope = this; scope != null; scope = scope.outer) {
-      Variable found = qualified ? scope.own(names) : scope.variables.get(first);
-      if (found == null && qualified && first.equals(scope.label)) {
-        found = scope.own(names.subList(1, names.size()));
-      }
-      if (found != null) {
-        return found;
-      }
-    }
-    return null;
-  }
-
-  private @Nullable Variable own(List<String> names) {
-    Variable variable = variables.get(names.getFirst());
-    if (names.size() == 1) {
-      return variable;
-    }
-    return names.size() == 2 && variable instanceof Variable.Fields row
-        ? row.field(names.getLast())
-        : null;
-  }
-
   /** The variable or field that a name means; 42601 when there is none. */
   Variable require(List<String> names) {
-    Variable variable = find(names);
-    if (variable == null) {
-      throw new DatabaseException(
-          SqlState.SYNTAX_ERROR, "\"" + String.join(".", names) + "\" is not a known variable");
-    }
-    return variable;
+    return new Slot(names).require(this);
   }
 
   Variable.Scalar cursor(String name) {
@@ -108,7 +104,7 @@ final class Scope implements Variables, AutoCloseable {
 
   @Override
   public @Nullable DeclaredType typeOf(List<String> names) {
-    return switch (find(names)) {
+    return switch (new Slot(names).in(this)) {
       case Variable.Scalar scalar -> scalar.type();
       case Variable.Fields row -> row.type();
 
@@ -139,7 +135,7 @@ final class Scope implements Variables, AutoCloseable {
   /** Visits the row variables of this scope and of those around it. */
   void forEachRow(Consumer<Variable.Fields> action) {
     for (Scope scope = this; scope != null; scope = scope.outer) {
-      for (Variable variable : scope.variables.values()) {
+      for (Variable variable : scope.variables) {
         if (variable instanceof Variable.Fields row) {
           action.accept(row);
         }
@@ -149,17 +145,25 @@ final class Scope implements Variables, AutoCloseable {
 
   /** The block that declares a variable. */
   Scope declaring(String variable) {
-    return outer == null || variables.containsKey(variable) ? this : outer.declaring(variable);
+    return outer == null || layout.positionOf(variable, false) >= 0
+        ? this
+        : outer.declaring(variable);
   }
 
   /** Runs an action when the block that declares a variable ends. */
   void atEndOf(String variable, Runnable closer) {
-    declaring(variable).closers.put(variable, closer);
+    Scope block = declaring(variable);
+    if (block.closers == null) {
+      block.closers = new HashMap<>();
+    }
+    block.closers.put(variable, closer);
   }
 
   /** Closes its cursors. */
   @Override
   public void close() {
-    closers.values().forEach(Runnable::run);
+    if (closers != null) {
+      closers.values().forEach(Runnable::run);
+    }
   }
 }

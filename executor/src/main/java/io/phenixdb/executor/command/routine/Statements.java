@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command.routine;
 
+import static io.phenixdb.executor.command.routine.RoutineSql.ALL_ROWS;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.monitor.workload.SessionCounters;
@@ -17,7 +18,6 @@ import io.phenixdb.parser.routine.Step;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.parser.tree.Identifiers;
-import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.Command;
@@ -35,18 +35,15 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the SQL of one call of a routine. Confined to the statement's thread. */
 final class Statements {
-
-  /** The limit of a statement that runs to its end. */
-  static final int ALL_ROWS = 0;
 
   private final RoutineRunner routines;
   private final RoutineHost host;
@@ -62,11 +59,8 @@ final class Statements {
   /** Shows the writes that the calling statement hides from itself; null until that is needed. */
   private @Nullable CommandScope ownWrites;
 
-  /** The expressions that have run since the last statement, which may change what they mean. */
-  private final Map<Sql, ScalarExpression> expressions = new IdentityHashMap<>(2);
-
-  /** Valid for as long as those expressions. */
-  private @Nullable ExecutionContext context;
+  /** Null when the environment may have changed since it was last needed. */
+  private @Nullable LinkedRoutine linked;
 
   /** Ends {@link #withOwnSnapshots}. */
   interface SnapshotScope extends AutoCloseable {
@@ -114,8 +108,9 @@ final class Statements {
    */
   SnapshotScope withOwnSnapshots() {
     ownSnapshots = frame.writes();
-    invalidate();
+    unlink();
     return () -> {
+      unlink();
       ownSnapshots = false;
       if (ownWrites != null) {
         ownWrites.close();
@@ -134,29 +129,43 @@ final class Statements {
       saved = true;
     }
     host.transaction().startStatement();
+    unlink();
   }
 
   /** A context for conversions and temporary rows. */
   ExecutionContext context() {
-    if (context == null) {
-      context = host.execution(new @Nullable Object[0]);
+    return linked().environment.context();
+  }
+
+  private LinkedRoutine linked() {
+    if (linked == null) {
+      linked = routines.environment().link(frame);
     }
-    return context;
+    return linked;
+  }
+
+  CompiledRoutine compiled() {
+    return linked().compiled;
   }
 
   /** Called when settings, definitions or the transaction may have changed. */
+  void unlink() {
+    linked = null;
+  }
+
+  /** Called when rows may have changed too. */
   void invalidate() {
-    expressions.clear();
-    context = null;
+    unlink();
+    routines.forgetContext();
   }
 
   DeclaredType type(String text) {
-    return frame.collated(cache.type(text, frame.planning(host)));
+    return linked().type(text, frame);
   }
 
   /** Refuses the values that a declared type does not allow, if it is a domain. */
   Consumer<Value> constraints(String type) {
-    if (!cache.isDomain(type, frame.planning(host))) {
+    if (!linked().isDomain(type, frame)) {
       return Variable.UNCONSTRAINED;
     }
     return checkOf(TypeReference.Collated.of(type).type());
@@ -170,7 +179,7 @@ final class Statements {
   }
 
   private Value applied(Sql expression, Value argument) {
-    Scope scope = new Scope("", VariableConflict.ERROR, Map.of());
+    Scope scope = compiled().scope("", VariableConflict.ERROR, Map.of());
     scope.declare("$1", argument);
     return value(expression, scope);
   }
@@ -209,7 +218,7 @@ final class Statements {
   }
 
   Body body(FunctionDefinition function) {
-    return cache.body(function);
+    return cache.compiled(function).body();
   }
 
   /** The name of a routine with the types of its arguments; a rollback may have dropped it. */
@@ -228,21 +237,40 @@ final class Statements {
 
   /** The value of an expression. */
   Value value(Sql expression, Scope scope) {
-    ScalarExpression simple = expressions.get(expression);
-    if (simple == null || !simple.bindTo(scope)) {
-      RoutineCache.Prepared known = cache.find(frame, expression, ALL_ROWS, frame.planning(host));
-      simple = known == null ? null : ScalarExpression.of(known, this::context);
-      if (simple == null || !simple.bindTo(scope)) {
-        return queriedValue(expression, scope);
-      }
-      expressions.put(expression, simple);
+    return evaluated(linked().expression(expression, frame, scope), scope) instanceof Value value
+        ? value
+        : queriedValue(expression, scope);
+  }
+
+  /**
+   * Null if the expression needs a statement, such as for the snapshot of a routine that it calls.
+   */
+  private @Nullable Value evaluated(@Nullable ScalarExpression expression, Scope scope) {
+    if (expression == null
+        || (ownSnapshots && expression.callsRoutine())
+        || !(expression.parameters(scope) instanceof Object[] parameters)) {
+      return null;
     }
-    return simple.evaluate();
+    try {
+      return expression.evaluate(parameters, context());
+    } finally {
+      if (expression.mayHaveEffects()) {
+        invalidate();
+      }
+    }
+  }
+
+  /**
+   * What an expression appends to a variable; null, with nothing evaluated, for any other value.
+   */
+  @Nullable Value appendedTo(Variable.Scalar variable, Sql expression, Scope scope) {
+    ScalarExpression whole = linked().expression(expression, frame, scope);
+    return whole == null ? null : evaluated(whole.suffixOf(variable, scope), scope);
   }
 
   /** It is NULL where the expression has a FROM that finds no row. */
   private Value queriedValue(Sql expression, Scope scope) {
-    First first = first(Step.Source.of(expression), scope, ALL_ROWS);
+    First first = first(2, receiver -> run(RoutineSql.ofExpression(expression), scope, receiver));
     if (first.several()) {
       throw new DatabaseException(
           SqlState.CARDINALITY_VIOLATION, "an expression gives more than one row");
@@ -275,20 +303,31 @@ final class Statements {
    * Runs a statement for its first row.
    *
    * @param limit after how many rows a query stops making calls and taking locks, or {@link
-   *     #ALL_ROWS}
+   *     RoutineSql#ALL_ROWS}
    */
   First first(Step.Source source, Scope scope, int limit) {
+    // EXECUTE runs its statement to the end.
+    return source.dynamic()
+        ? first(Integer.MAX_VALUE, receiver -> run(source, scope, receiver))
+        : first(
+            limit == ALL_ROWS ? 2 : limit,
+            receiver ->
+                run(
+                    new RoutineSql(source.sql(), RoutineSql.Origin.STATEMENT, limit),
+                    scope,
+                    receiver));
+  }
+
+  private static First first(int enough, Function<Receiver, Done> statement) {
     List<Row> rows = new ArrayList<>(2);
     Receiver receiver =
         (type, batch) -> {
           for (int i = 0; i < batch.size() && rows.size() < 2; i++) {
             rows.add(Row.of(type, batch, i));
           }
-          // EXECUTE runs its statement to the end.
-          return source.dynamic() || rows.size() < (limit == ALL_ROWS ? 2 : limit);
+          return rows.size() < enough;
         };
-    Done done =
-        source.dynamic() ? run(source, scope, receiver) : run(source.sql(), limit, scope, receiver);
+    Done done = statement.apply(receiver);
     return new First(
         done, rows.isEmpty() ? new Row(done.type(), null) : rows.getFirst(), rows.size() > 1);
   }
@@ -319,7 +358,8 @@ final class Statements {
   /** Runs a statement, or all statements of an EXECUTE, of which the last gives the rows. */
   Done run(Step.Source source, Scope scope, Receiver receiver) {
     if (!source.dynamic()) {
-      return run(source.sql(), ALL_ROWS, scope, receiver);
+      return run(
+          new RoutineSql(source.sql(), RoutineSql.Origin.STATEMENT, ALL_ROWS), scope, receiver);
     }
     frame.executed = null;
     String text = value(source.sql(), scope).text(context());
@@ -341,40 +381,37 @@ final class Statements {
     Done done =
         new Done(new Command.ChangeCatalog("", List.of(), null), DeclaredType.Row.RECORD, 0);
     for (int i = 0; i < all.size(); i++) {
-      // Line 0 keeps the text apart from the same one in the body, which sees the variables.
+
       done =
           run(
-              new Sql(all.get(i).text(), 0),
-              ALL_ROWS,
+              new RoutineSql(all.get(i), RoutineSql.Origin.EXECUTE, ALL_ROWS),
               arguments,
               i == all.size() - 1 ? receiver : (type, rows) -> true);
     }
     return done;
   }
 
-  private Done run(Sql sql, int limit, Scope scope, Receiver receiver) {
+  private Done run(RoutineSql sql, Scope scope, Receiver receiver) {
     if (ownSnapshots && host.transaction().readPosition() != Transaction.LATEST) {
       ownWrites = CommandScope.latest(host.transaction());
     }
     try {
-      return runOrRerun(sql, limit, scope, receiver);
+      return runOrRerun(sql, scope, receiver);
     } finally {
       invalidate();
     }
   }
 
-  private Done runOrRerun(Sql sql, int limit, Scope scope, Receiver receiver) {
-    PlanningContext planning = frame.planning(host);
-    RoutineCache.Prepared known = cache.find(frame, sql, limit, planning);
+  private Done runOrRerun(RoutineSql sql, Scope scope, Receiver receiver) {
+    RoutinePlan known = linked().find(sql, frame, scope);
     if (!ownSnapshots
         || !host.transaction().isolation().hasStatementSnapshots()
         || (known != null && !known.readsTables() && !known.callsRoutine())) {
-      return run(bind(known, sql, limit, scope, planning), scope, receiver);
+      return run(bind(known, sql, scope), scope, receiver);
     }
     for (int run = 1; ; run++) {
       takeSnapshot();
-      planning = frame.planning(host);
-      Bound bound = bind(cache.find(frame, sql, limit, planning), sql, limit, scope, planning);
+      Bound bound = bind(linked().find(sql, frame, scope), sql, scope);
       Runnable undo = host.beforeAttempt();
       boolean[] delivered = {false};
       try {
@@ -397,25 +434,20 @@ final class Statements {
   }
 
   /** A plan with the values of its variables. */
-  private record Bound(Sql sql, RoutineCache.Prepared prepared, @Nullable Object[] parameters) {}
+  private record Bound(Sql sql, RoutinePlan prepared, @Nullable Object[] parameters) {}
 
-  private Bound bind(
-      RoutineCache.@Nullable Prepared known,
-      Sql sql,
-      int limit,
-      Scope scope,
-      PlanningContext planning) {
-    RoutineCache.Prepared prepared = known;
+  private Bound bind(@Nullable RoutinePlan known, RoutineSql sql, Scope scope) {
+    RoutinePlan prepared = known;
     @Nullable Object[] parameters = prepared == null ? null : prepared.parameters(scope, host);
     if (prepared == null || parameters == null) {
-      prepared = cache.prepare(frame, sql, limit, planning, scope, host);
+      prepared = linked().prepare(sql, frame, scope, host);
       parameters = requireNonNull(prepared.parameters(scope, host));
     }
-    return new Bound(sql, prepared, parameters);
+    return new Bound(sql.sql(), prepared, parameters);
   }
 
   private Done run(Bound bound, Scope scope, Receiver receiver) {
-    RoutineCache.Prepared prepared = bound.prepared();
+    RoutinePlan prepared = bound.prepared();
     StatementTracker tracker = prepared.tracker();
     SessionCounters counters =
         tracker == null ? null : tracker.counters(bound.sql().text(), List.of());
@@ -431,10 +463,7 @@ final class Statements {
   }
 
   private Done run(
-      RoutineCache.Prepared prepared,
-      @Nullable Object[] parameters,
-      Scope scope,
-      Receiver receiver) {
+      RoutinePlan prepared, @Nullable Object[] parameters, Scope scope, Receiver receiver) {
     PlannedStatement statement = prepared.plan().statement();
     DeclaredType.Row type = prepared.type();
     long count;
@@ -454,7 +483,7 @@ final class Statements {
   }
 
   private ExecutionContext execution(
-      RoutineCache.Prepared prepared, @Nullable Object[] parameters, Scope scope) {
+      RoutinePlan prepared, @Nullable Object[] parameters, Scope scope) {
     ExecutionContext context = host.execution(parameters);
     context.checkCancelled();
     scope.offerTables(context);

@@ -46,8 +46,7 @@ final class TriggerRelations {
             .computeIfAbsent(
                 call.rowVariable(), row -> Sql.ofExpression(conditions.objectIdOf(row), -1));
     Statements statements = routines.overRows(call, conditions::binding);
-    return statements.number(
-            search, TriggerVariables.ofCondition(call, statements.context()), "a partition")
+    return statements.number(search, routines.rowsOf(call, statements), "a partition")
         - ObjectIds.FIRST_OWN;
   }
 }

@@ -1,65 +1,79 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Map;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The variables that a trigger function begins with. Stateless. */
+/** The variables that a trigger function begins with. Immutable. */
 final class TriggerVariables {
-  private TriggerVariables() {}
+  private final DeclaredType.Row type;
+  private final int[] ordinals;
 
-  /** The variables of an expression that reads only OLD and NEW. */
-  static Scope ofCondition(TriggerCall call, ExecutionContext context) {
-    return of(call, call.trigger().relationId(), VariableConflict.ERROR, Map.of(), context);
-  }
+  /** Those that do not depend on the row or the event. */
+  private final List<Constant> constants = new ArrayList<>();
 
-  static Scope of(
-      TriggerCall call,
-      long relationId,
-      VariableConflict conflict,
-      Map<String, Rows> tables,
-      ExecutionContext context) {
-    TriggerDefinition trigger = call.trigger();
-    QualifiedName table =
-        context.transaction().catalog().view(relationId) instanceof ViewDefinition view
-            ? view.name()
-            : call.table().name();
-    Scope scope = new Scope("", conflict, tables);
-    DeclaredType.Row type = type(call.table(), relationId);
-    int[] ordinals = ordinals(call.table(), type);
-    scope
-        .declare(TriggerFunctions.NEW, new Variable.Fields(TriggerFunctions.NEW, type))
-        .assign(new Row(type, visible(call.newRow(), ordinals)), context);
-    scope
-        .declare(TriggerFunctions.OLD, new Variable.Fields(TriggerFunctions.OLD, type))
-        .assign(new Row(type, visible(call.oldRow(), ordinals)), context);
-    scope.declare("tg_op", Value.of(call.event().name()));
-    scope.declare("tg_name", Value.of(trigger.name()));
-    scope.declare("tg_when", Value.of(context.transaction().catalog().timingOf(trigger)));
-    scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
-    scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
-    scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));
-    scope.declare("tg_relid", Value.of(ObjectIds.of(relationId)));
-    scope.declare("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
-    scope.declare(
+  private final Value tableName;
+
+  private record Constant(String name, Value value) {}
+
+  TriggerVariables(
+      TriggerDefinition trigger, TableDefinition table, long relationId, ExecutionContext context) {
+    Catalog catalog = context.transaction().catalog();
+    QualifiedName name =
+        catalog.view(relationId) instanceof ViewDefinition view ? view.name() : table.name();
+    type = type(table, relationId);
+    ordinals = ordinals(table, type);
+    tableName = Value.of(name.name());
+    add("tg_name", Value.of(trigger.name()));
+    add("tg_when", Value.of(catalog.timingOf(trigger)));
+    add("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
+    add("tg_table_schema", Value.of(context.schemaName(name.schema())));
+    add("tg_relid", Value.of(ObjectIds.of(relationId)));
+    add("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
+    add(
         "tg_argv",
         new Value(
             DataType.array(DataType.VARCHAR),
             trigger.arguments().isEmpty()
                 ? null
                 : trigger.arguments().stream().map(text -> Value.of(text).boxed()).toArray()));
+  }
+
+  private void add(String name, Value value) {
+    constants.add(new Constant(name, value));
+  }
+
+  /** The type of NEW and OLD. */
+  DeclaredType.Row rowType() {
+    return type;
+  }
+
+  /** Declares the variables of a firing in an empty scope, and returns that. */
+  Scope declareIn(Scope scope, TriggerCall call, ExecutionContext context) {
+    scope
+        .declare(TriggerFunctions.NEW, new Variable.Fields(TriggerFunctions.NEW, type))
+        .assign(visible(call.newRow()), context);
+    scope
+        .declare(TriggerFunctions.OLD, new Variable.Fields(TriggerFunctions.OLD, type))
+        .assign(visible(call.oldRow()), context);
+    scope.declare("tg_op", Value.of(call.event().name()));
+    scope.declare("tg_relname", scope.declare("tg_table_name", tableName));
+    for (Constant constant : constants) {
+      scope.declare(constant.name(), constant.value());
+    }
     return scope;
   }
 
@@ -88,8 +102,12 @@ final class TriggerVariables {
         .toArray();
   }
 
-  private static @Nullable Object @Nullable [] visible(
-      @Nullable Object @Nullable [] row, int[] ordinals) {
-    return row == null ? null : Arrays.stream(ordinals).mapToObj(i -> row[i]).toArray();
+  private Row visible(@Nullable Object @Nullable [] row) {
+    if (row == null) {
+      return new Row(type, null);
+    }
+    @Nullable Object[] values = new @Nullable Object[ordinals.length];
+    Arrays.setAll(values, i -> row[ordinals[i]]);
+    return new Row(type, values);
   }
 }

@@ -2,13 +2,17 @@ package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.ExpandedArray;
+import io.phenixdb.executor.value.ExpandedText;
+import io.phenixdb.executor.value.ExpandedValue;
 import io.phenixdb.parser.routine.Block;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -113,10 +117,10 @@ abstract sealed class Variable {
 
     @Override
     Value whole() {
-      return new Value(type.type(), ExpandedArray.flatten(value));
+      return new Value(type.type(), ExpandedValue.flatten(value));
     }
 
-    /** Its value for a parameter of an expression: an array may be expanded. */
+    /** Its value for a parameter of an expression: an array or a text may be expanded. */
     @Nullable Object asParameter() {
       return value;
     }
@@ -127,18 +131,49 @@ abstract sealed class Variable {
       assignedNull |= value == null;
     }
 
+    /** Whether it holds a text or an array that {@link #append} can extend without a check. */
+    boolean canGrow() {
+      return value != null
+          && !(value instanceof Long)
+          && type.reference() == null
+          && !isRestricted()
+          && (row == null || !row.isRestricted());
+    }
+
+    /** Appends an element to its array, or a text to its text, in amortized constant time. */
+    void append(@Nullable Object suffix) {
+      if (type.type().component() != null) {
+        ExpandedArray array = expandedArray();
+        array.add(suffix);
+        value = array;
+      } else if (suffix == null) {
+        value = null;
+        assignedNull = true;
+      } else {
+        ExpandedText text =
+            value instanceof ExpandedText own
+                ? own
+                : new ExpandedText((byte[]) Objects.requireNonNull(value));
+        text.append((byte[]) suffix);
+        value = text;
+      }
+    }
+
+    private ExpandedArray expandedArray() {
+      return value instanceof ExpandedArray own
+          ? own
+          : new ExpandedArray(value instanceof Object[] old ? old : new Object[0]);
+    }
+
     /** Assigns an element of an array, at an index from 0. */
     void setElement(int index, @Nullable Object element) {
 
-      ExpandedArray array =
-          value instanceof ExpandedArray own
-              ? own
-              : new ExpandedArray(value instanceof Object[] old ? old : new Object[0]);
+      ExpandedArray array = expandedArray();
       array.set(index, element);
       // A domain may refuse the array, and then the old one stays.
       set(
           isRestricted() || (row != null && row.isRestricted())
-              ? ExpandedArray.flatten(array)
+              ? ExpandedValue.flatten(array)
               : array);
     }
 
@@ -216,11 +251,12 @@ abstract sealed class Variable {
 
     private void shape(DeclaredType.Row other) {
       type = other;
-      fields =
-          other.fields().stream()
-              .map(field -> new Scalar(field.name(), field.type(), null))
-              .toList();
-      fields.forEach(field -> field.row = this);
+      fields = new ArrayList<>(other.fields().size());
+      for (DeclaredType.Field declaration : other.fields()) {
+        Scalar field = new Scalar(declaration.name(), declaration.type(), null);
+        field.row = this;
+        fields.add(field);
+      }
     }
 
     DeclaredType.Row type() {
@@ -252,8 +288,13 @@ abstract sealed class Variable {
     }
 
     Row get() {
-      @Nullable Object[] values = fields.stream().map(field -> field.whole().boxed()).toArray();
-      return new Row(type, isNull() ? null : values);
+      return new Row(type, isNull() ? null : values());
+    }
+
+    private @Nullable Object[] values() {
+      @Nullable Object[] values = new @Nullable Object[fields.size()];
+      Arrays.setAll(values, i -> ExpandedValue.flatten(fields.get(i).value));
+      return values;
     }
 
     @Override
@@ -263,8 +304,8 @@ abstract sealed class Variable {
 
     /** Refuses the row that the assignment of a field would make. */
     private void checkWith(Scalar field, @Nullable Object value) {
-      @Nullable Object[] values = fields.stream().map(each -> each.whole().boxed()).toArray();
-      values[fields.indexOf(field)] = ExpandedArray.flatten(value);
+      @Nullable Object[] values = values();
+      values[fields.indexOf(field)] = ExpandedValue.flatten(value);
       check(new Row(type, values).packed());
     }
 
