@@ -191,18 +191,20 @@ public final class LocalityBenchmark implements Benchmark {
       for (String sql : preparation) {
         statement.execute(sql);
       }
-      // Searches should have the effort that the calibration finds.
-      while (number(connection, "SELECT count(measured_accuracy) FROM sys.vector_indexes") == 0) {
-        LockSupport.parkNanos(POLL_NANOS);
-      }
+      awaitReady(connection);
       statement.execute("ALTER TABLE doc SET TIER COLD");
-      while (number(connection, "SELECT count(*) FROM sys.vector_indexes WHERE state = 'ready'")
-          == 0) {
-        LockSupport.parkNanos(POLL_NANOS);
-      }
+      awaitReady(connection);
       bytes = number(connection, "SELECT sum(bytes) FROM sys.tiers WHERE table_name = 'doc'");
     }
     return new Layout(search(directory, queries, cacheBytes), bytes);
+  }
+
+  /** Waits until the index is calibrated and has the codes of its COLD rows. */
+  private static void awaitReady(Connection connection) throws SQLException {
+    String ready = "SELECT count(*) FROM sys.vector_indexes WHERE state = 'ready'";
+    while (number(connection, ready) == 0) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
   }
 
   /** Searches with a small cache, and counts all blocks with one that holds them. */
