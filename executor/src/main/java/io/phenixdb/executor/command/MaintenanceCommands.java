@@ -154,11 +154,8 @@ record MaintenanceCommands(
     return voting % 2 == 1 || change.drained() != null
         ? Outcome.DONE
         : Outcome.warning(
-            "the cluster has "
-                + voting
-                + " nodes now, and survives the loss of no more than "
-                + (voting - 1)
-                + " would");
+            "the cluster has %s nodes now, and tolerates no more failures than a cluster of %s"
+                .formatted(voting, voting - 1));
   }
 
   Outcome check(CommandContext context) {
