@@ -65,9 +65,13 @@ public final class MemoryBudget {
     return true;
   }
 
-  /** Some memory belongs to statements however full the pool is. */
+  /**
+   * Some memory belongs to statements however full the pool is: at least the guarantee of one
+   * statement, and the allowance for its batches.
+   */
   private boolean poolAllows(long more, boolean canSpill) {
-    return pool.usedBytes(MemoryUse.STATEMENTS) + more <= pool.limitBytes() / SHARE_OF_FULL_POOL
+    long least = Math.max(pool.limitBytes() / SHARE_OF_FULL_POOL, 2 * guaranteedBytes());
+    return pool.usedBytes(MemoryUse.STATEMENTS) + more <= least
         || (canSpill ? pool.hasRoom(more) : !pool.isExhausted(more));
   }
 

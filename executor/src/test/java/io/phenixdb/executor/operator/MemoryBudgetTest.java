@@ -37,6 +37,19 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void anAdmittedStatementGetsItsGuaranteeWhileTheHostHoldsNearlyAllOfTheHeap() {
+    MemoryPool crowded = new MemoryPool(256 * MIB, 256 * MIB, _ -> 210 * MIB);
+    crowded.evict();
+    try (StatementMemory statement =
+        new MemoryBudget(128 * MIB, crowded).forStatement(Cancellation.withoutDeadline())) {
+      statement.noteBuffer();
+      statement.noteLargeInput();
+      assertTrue(statement.tryReserve(statement.guaranteedBytes()));
+      assertFalse(statement.tryReserve(MIB));
+    }
+  }
+
+  @Test
   void smallStatementsRunInAFullPool() {
     try (MemoryPool.Account rows = pool.open(MemoryUse.NEW_ROWS);
         StatementMemory statement = statementOfNewDatabase()) {
