@@ -25,9 +25,6 @@ final class SegmentRewrite {
    */
   private static final int COLD_BLOCK_BYTES = Math.max(480 << 10, Batch.TARGET_BYTES / 20);
 
-  /** A search needs a few rows of each cell that it reads, so cells are smaller than blocks. */
-  private static final int CELL_BYTES = COLD_BLOCK_BYTES / 4;
-
   private final SegmentStores depot;
   private final TableStore store;
   private final TableDefinition table;
@@ -100,14 +97,15 @@ final class SegmentRewrite {
 
   /**
    * The most rows like some ascending ones that a cell of near vectors should have. Cells are about
-   * two thirds full, so they then have {@link #CELL_BYTES} on average.
+   * two thirds full, so they are then this many times as many as the blocks of the COLD tier.
    */
-  int cellRows(long[] rowIds) {
+  int cellRows(long[] rowIds, int cellsPerBlock) {
     int count = Math.min(rowIds.length, DeltaChunk.ROWS);
     long[] sample = new long[count];
     Arrays.setAll(sample, i -> rowIds[(int) ((long) i * rowIds.length / count)]);
     ColumnSelection all = ColumnSelection.all(table);
-    int rows = CopiedRows.readBlock(store, all, sample, 0, count, CELL_BYTES).size();
+    int rows =
+        CopiedRows.readBlock(store, all, sample, 0, count, COLD_BLOCK_BYTES / cellsPerBlock).size();
     return Math.min(count, Math.ceilDiv(rows * 3, 2));
   }
 

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.report.TierMove;
+import io.phenixdb.storage.index.proximity.ColdCodes;
 import io.phenixdb.storage.index.rpi.NeighbourCells;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.table.ColumnVectors;
@@ -17,7 +18,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Rewrites the HOT and WARM segments of a table so that rows with near vectors share blocks. Rows
- * keep their ids. The blocks have a quarter of the size of those of the COLD tier, and later
+ * keep their ids. The blocks are no larger than those of the COLD tier on average, and later
  * rewrites keep them. Checkpoints run between two groups of segments.
  */
 record VectorClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore store) {
@@ -25,6 +26,9 @@ record VectorClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore s
   private static final long MAX_GROUP_BYTES = 1L << 30;
 
   private static final long MAX_GROUP_ROWS = 4L << 20;
+
+  /** Smaller cells pay only with {@link ColdCodes}. Without them, a search fetches many more. */
+  private static final int CELLS_PER_BLOCK = 4;
 
   /** Returns the number of rows that were rewritten. */
   long cluster(ColumnDefinition column, LongConsumer progress) {
@@ -72,7 +76,8 @@ record VectorClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore s
     SegmentRewrite rewrite =
         new SegmentRewrite(parts.depot(), store, table, parts.options().segmentRows());
     long[] standing = rowIds(group, Long.MAX_VALUE - 1);
-    int cellRows = standing.length == 0 ? 0 : rewrite.cellRows(standing);
+    int cellsPerBlock = ColdCodes.serves(column.type().precision()) ? CELLS_PER_BLOCK : 1;
+    int cellRows = standing.length == 0 ? 0 : rewrite.cellRows(standing, cellsPerBlock);
     if (standing.length <= cellRows) {
       return 0;
     }

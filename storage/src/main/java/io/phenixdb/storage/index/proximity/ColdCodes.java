@@ -109,11 +109,12 @@ public final class ColdCodes {
 
   /** Whether {@link #maintain} has seen all rows that are COLD. */
   public boolean isReady() {
-    return !servesDimension() || encodedVersion == store.vectors().coldVersion();
+    return !serves(store.dimension()) || encodedVersion == store.vectors().coldVersion();
   }
 
-  private boolean servesDimension() {
-    return store.dimension() >= MIN_DIMENSION && store.dimension() < NibbleKernels.MAX_COMPONENTS;
+  /** Whether vectors of a dimension get codes. */
+  public static boolean serves(int dimension) {
+    return dimension >= MIN_DIMENSION && dimension < NibbleKernels.MAX_COMPONENTS;
   }
 
   /** See {@link VectorIndex#structureChanges}. */
@@ -148,7 +149,7 @@ public final class ColdCodes {
    * @param mean gives a point near the middle of the vectors' images
    */
   public void maintain(IndexSpace space, Supplier<float[]> mean) {
-    long version = servesDimension() ? store.vectors().coldVersion() : 0;
+    long version = serves(store.dimension()) ? store.vectors().coldVersion() : 0;
     if (coded instanceof Coded present) {
       if (version == 0 || !present.fits(space)) {
         changes.addAndGet(size());
