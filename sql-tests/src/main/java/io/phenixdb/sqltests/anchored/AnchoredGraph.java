@@ -105,6 +105,8 @@ public record AnchoredGraph(int vertices) {
         "CREATE ROLE reader",
         "GRANT SELECT ON v, e, seed TO reader",
         "GRANT SELECT ON PROPERTY GRAPH g TO reader",
+        // EXPLAIN ANALYZE hides its counts from a role that a policy restricts.
+        "GRANT pg_read_all_stats TO reader",
         "CREATE POLICY shown ON v USING (shown)",
         "ALTER TABLE v ENABLE ROW LEVEL SECURITY",
         "ANALYZE");
