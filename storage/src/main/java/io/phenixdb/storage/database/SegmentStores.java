@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentStores {
   private static final int KEPT_SHARE = 8;
+  private static final int CROWDED_KEPT_SHARE = 64;
   private static final int COUNT_SHARE = 64;
   private static final long MAX_COUNT_BYTES = 256L << 20;
 
@@ -115,9 +116,14 @@ final class SegmentStores {
     cache.shrink();
   }
 
-  /** How many bytes of decoded rows are worth keeping while a segment is written. */
+  /**
+   * How many bytes of decoded rows are worth keeping while a segment is written. A long load must
+   * not cycle its rows through a full cache, since the old generation would fill with evicted
+   * blocks.
+   */
   long keptBytes() {
-    return cacheBytes() / KEPT_SHARE;
+    long limit = cacheBytes();
+    return limit / (cache.usedBytes() < limit / 2 ? KEPT_SHARE : CROWDED_KEPT_SHARE);
   }
 
   /** Leaves the memory of the cache to others. */
