@@ -79,18 +79,25 @@ final class Balancer {
           nowMillis() - idleMillis < SETTLE_MILLIS
               ? null
               : policy.next(survey.state(null), nowMillis());
-      return step != null && !waitsForLoads(step) && tryStep(step) ? Duration.ZERO : PAUSE;
+      return step != null && !waitsForTransactions(step) && tryStep(step) ? Duration.ZERO : PAUSE;
     } finally {
       turn.unlock();
     }
   }
 
-  /** A change of the leader would abort the shard's open transactions. */
-  private boolean waitsForLoads(Step step) {
-    return step.from() instanceof String from
-        && from.equals(directory.leader(step.shard()))
-        && host.engines().mayHaveLoads(step.shard())
-        && policy.spareLeader(step.shard(), nowMillis());
+  private boolean waitsForTransactions(Step step) {
+    return disturbedGroups(step).anyMatch(host.engines()::mayHaveLongTransactions)
+        && policy.spare(step, nowMillis());
+  }
+
+  /** The groups whose open transactions a step could abort. */
+  private IntStream disturbedGroups(Step step) {
+    if (step.action().movesRows()) {
+      return IntStream.rangeClosed(1, host.engines().groupCount());
+    }
+    return step.from() instanceof String from && from.equals(directory.leader(step.shard()))
+        ? IntStream.of(step.shard())
+        : IntStream.empty();
   }
 
   private boolean tryStep(Step step) {

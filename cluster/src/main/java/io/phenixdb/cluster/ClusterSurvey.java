@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.cluster.balance.ClientLoad;
 import io.phenixdb.cluster.balance.ClusterState;
 import io.phenixdb.cluster.balance.NodeState;
 import io.phenixdb.cluster.balance.ShardState;
@@ -23,6 +24,8 @@ final class ClusterSurvey {
   private final ShardDirectory directory;
   private Map<String, NodeReport> earlier = Map.of();
   private Map<String, NodeReport> later = Map.of();
+  private final ClientSurvey clientSurvey = new ClientSurvey();
+  private Map<Integer, ClientLoad> clients = Map.of();
   private long laterNanos = System.nanoTime();
   private double windowSeconds = WINDOW_SECONDS;
 
@@ -55,6 +58,7 @@ final class ClusterSurvey {
             .toList(),
         sharding.settings(),
         sharding.isMoving(),
+        clients,
         sharding.hasShards() ? sharding.layout() : null);
   }
 
@@ -88,6 +92,7 @@ final class ClusterSurvey {
           directory.nodes().stream()
               .filter(directory::isUp)
               .collect(Collectors.toMap(id -> id, directory::report));
+      clients = clientSurvey.measure(host.engines(), seconds);
       laterNanos = now;
       windowSeconds = seconds;
     }

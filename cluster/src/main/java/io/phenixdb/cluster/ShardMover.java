@@ -57,7 +57,8 @@ final class ShardMover {
         case SPLIT -> host.engines().splitGroup(step.shard(), step.reason());
         case REGROUP -> host.engines().regroup(step.reason());
         case RESHARD -> host.engines().reshard(step.shard(), step.reason());
-        case MOVE_REPLICA, ADD_VOTER, ADD_LISTENER, DROP_REPLICA, MOVE_LEADER -> drive(step, alive);
+        case MOVE_REPLICA, ADD_VOTER, ADD_LISTENER, DROP_REPLICA, MOVE_LEADER, FOLLOW_CLIENTS ->
+            drive(step, alive);
       }
     } catch (RuntimeException e) {
       failure = String.valueOf(e.getMessage());
@@ -91,6 +92,9 @@ final class ShardMover {
         }
         boolean transfers = request instanceof ShardRequest.Transfer;
         try {
+          if (transfers) {
+            pause(step);
+          }
           directory.ask(group.node(), request, transfers ? TIMEOUT : COPY_TIMEOUT, alive);
           continue;
         } catch (DatabaseException e) {
@@ -106,6 +110,13 @@ final class ShardMover {
     throw stuck(step.shard(), obstacle);
   }
 
+  /** Lets the open transactions end. If they do not, only a step that can wait gives way. */
+  private void pause(Step step) {
+    if (!host.engines().pause(step.shard()) && step.action() == Step.Action.FOLLOW_CLIENTS) {
+      throw stuck(step.shard(), "its open transactions do not end");
+    }
+  }
+
   static DatabaseException stuck(int shard, String why) {
     return new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -115,7 +126,7 @@ final class ShardMover {
   /** The next request to the leader; null when the step is done. */
   private @Nullable ShardRequest remaining(Step step, GroupState group) {
     int shard = step.shard();
-    if (step.action() == Step.Action.MOVE_LEADER) {
+    if (step.action().movesLeader()) {
       return group.node().equals(step.to())
           ? null
           : new ShardRequest.Transfer(shard, requireNonNull(step.to()));

@@ -3,6 +3,7 @@ package io.phenixdb.cluster;
 import static io.phenixdb.cluster.LocalNodes.run;
 import static io.phenixdb.cluster.ShardedCluster.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
@@ -147,15 +148,16 @@ class LargeCommitTest extends ShardedClusterFixture {
   }
 
   @Test
-  void everyNodeLearnsOfAnOpenLoadSoThatTheBalancerCanSpareItsLeader() {
+  void everyNodeLearnsOfALongTransactionSoThatTheBalancerCanSpareItsLeader() {
     create("spared");
     ReplicaEngines engines = nodes.hosting(cluster.leadingNone(1)).engines();
+    LocalNodes.waitUntil(() -> !engines.mayHaveLongTransactions(1));
     try (Session session = cluster.connect(0, "BEGIN", deposit("spared", 1))) {
-      LocalNodes.waitUntil(() -> !engines.mayHaveLoads(1));
+      assertFalse(engines.pause(1));
+      LocalNodes.waitUntil(() -> engines.mayHaveLongTransactions(1));
       run(session, load("spared", 0) + " LIMIT 1000");
-      assertTrue(engines.mayHaveLoads(1));
       run(session, "ROLLBACK");
-      LocalNodes.waitUntil(() -> !engines.mayHaveLoads(1));
+      LocalNodes.waitUntil(() -> !engines.mayHaveLongTransactions(1));
     }
   }
 

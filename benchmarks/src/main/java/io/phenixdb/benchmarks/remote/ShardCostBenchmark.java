@@ -40,6 +40,7 @@ public final class ShardCostBenchmark implements Benchmark {
   private static final String SERVER = "1 node";
   private static final String SMALL = "3 nodes";
   private static final String WARM = "3 nodes, warm";
+  private static final String SPREAD = "3 nodes with spread leaders";
   private static final String DENSE = "3 nodes with 24 shards";
   private static final String LARGE = "5 nodes";
   private static final String LARGE_WARM = "5 nodes, warm";
@@ -67,6 +68,9 @@ public final class ShardCostBenchmark implements Benchmark {
     if (bench.wants(SMALL)) {
       run.threeNodes();
     }
+    if (bench.wants(SPREAD) && !bench.scale().isQuick()) {
+      run.spreadLeaders();
+    }
     if (bench.wants(DENSE) && !bench.scale().isQuick()) {
       run.manyShards();
     }
@@ -76,6 +80,7 @@ public final class ShardCostBenchmark implements Benchmark {
     for (Kind kind : Kind.values()) {
       run.compare(kind, SMALL, SERVER, kind.goal);
       run.compare(kind, WARM, SERVER, kind.goal);
+      run.compare(kind, SPREAD, SERVER, kind.goal);
       run.compare(kind, DENSE, SMALL, Goal.atMost(1.25));
       run.compare(kind, LARGE, SMALL, Goal.atMost(2));
       run.compare(kind, LARGE_WARM, WARM, Goal.atMost(2));
@@ -122,6 +127,16 @@ public final class ShardCostBenchmark implements Benchmark {
                       "")
                   .withGoal(Goal.atMost(0)));
         }
+      }
+    }
+
+    /** The cost that remains where clients use all nodes, and cannot attract the leaders. */
+    void spreadLeaders() throws Exception {
+      try (PgbenchCluster cluster = PgbenchCluster.start(bench, 3, 3, null);
+          ShardWork work = new ShardWork(cluster.server(), bench, true)) {
+        work.keepLeadersSpread();
+        load(work, WARM_UP_ROUNDS);
+        measure(SPREAD, work);
       }
     }
 

@@ -232,6 +232,10 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     return Pgbench.run(server, options).transactions();
   }
 
+  void keepLeadersSpread() throws SQLException {
+    SqlEngine.execute(connection, "ALTER DATABASE SET shard_follow_requests = 0");
+  }
+
   /** Creates an empty table, which {@link Kind#COPY} fills from now on. */
   void startCopyTable() throws SQLException {
     copyTables++;

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Move leaders off drained nodes.
  *   <li>Spread each shard's voters over the zones.
  *   <li>Add and remove listeners by read load.
+ *   <li>Move a leader to the node that makes nearly all its requests.
  *   <li>Level the voters, then the leaders, by number and by load.
  *   <li>Regroup or reshard if the nodes have changed.
  *   <li>Split a shard that is large or hot with writes.
@@ -40,6 +42,7 @@ public final class BalancePolicy {
 
   private final Streaks<Member> outOfService = new Streaks<>();
   private final LoadRules load = new LoadRules();
+  private final Following following = new Following();
   private final Leveling leveling = new Leveling();
   private final Map<Integer, Long> pausedUntil = new HashMap<>();
   private final Map<Integer, Long> heldUntil = new HashMap<>();
@@ -105,20 +108,23 @@ public final class BalancePolicy {
             .toList();
     Predicate<NodeState> welcome = node -> !avoidedUntil.containsKey(node.id());
     List<String> readers = targets(state, welcome.and(node -> occupancy.room(node.id()) > 0));
+    Set<Integer> staying = new HashSet<>(leaderHeldUntil.keySet());
+    staying.addAll(following.shards());
     ReplicaRules replicas =
-        new ReplicaRules(
-            occupancy, targets(state, welcome.and(NodeState::votes)), leaderHeldUntil.keySet());
+        new ReplicaRules(occupancy, targets(state, welcome.and(NodeState::votes)), staying);
+    List<ShardState> unheld = without(leaderHeldUntil.keySet(), healthy);
     LeaderRules leaders = new LeaderRules(occupancy);
     Leveling.Movable movable =
-        new Leveling.Movable(without(leaderHeldUntil, led), without(heldUntil, healthy));
+        new Leveling.Movable(without(staying, led), without(heldUntil.keySet(), healthy));
     int patience = ShardSetting.SHARD_REPLACE_SECONDS.in(state.settings());
     int maxCopies = ShardSetting.MAX_COPIES.in(state.settings());
     return first(
             led, shard -> first(shard.members(), node -> repair(shard, node, replicas, patience)))
         .or(() -> first(led, replicas::complete))
         .or(() -> first(led, leaders::drain))
-        .or(() -> first(without(leaderHeldUntil, healthy), replicas::spread))
+        .or(() -> first(unheld, replicas::spread))
         .or(() -> first(healthy, shard -> load.copy(shard, maxCopies, occupancy, readers)))
+        .or(() -> first(unheld, shard -> following.next(shard, leaders)))
         .or(() -> leveling.next(state, replicas, leaders, movable))
         .or(() ->
             healthy.size() == state.shards().size()
@@ -131,7 +137,7 @@ public final class BalancePolicy {
   public void failed(Step step, long nowMillis) {
     leveling.failed(step, nowMillis);
     pausedUntil.put(step.shard(), nowMillis + FAILED_SHARD_MILLIS);
-    if (step.to() != null && step.action() != Step.Action.MOVE_LEADER) {
+    if (step.to() != null && !step.action().movesLeader()) {
       avoidedUntil.put(step.to(), nowMillis + FAILED_TARGET_MILLIS);
     }
   }
@@ -148,16 +154,21 @@ public final class BalancePolicy {
   }
 
   /**
-   * Holds the leader of a shard for some seconds, and returns whether the step that would move it
-   * is to be dropped. It is not if it was chosen in spite of a hold, as a repair is, or if the
-   * shard has been spared for ten minutes.
+   * Returns whether a step that would abort a long transaction is to be dropped, and if so holds
+   * the leader of its shard for some seconds. It is not dropped if it was chosen in spite of a
+   * hold, as a repair is, or if the shard has been spared for ten minutes. Following the clients is
+   * never worth a transaction.
    */
-  public boolean spareLeader(int shard, long nowMillis) {
-    long since = sparedSince.computeIfAbsent(shard, _ -> nowMillis);
-    if (leaderHeldUntil.containsKey(shard) || nowMillis - since >= HOLD_MILLIS) {
-      return false;
+  public boolean spare(Step step, long nowMillis) {
+    int shard = step.shard();
+    if (step.action() != Step.Action.FOLLOW_CLIENTS) {
+      long since = sparedSince.computeIfAbsent(shard, _ -> nowMillis);
+      boolean repairs = leaderHeldUntil.containsKey(shard) && !step.action().movesRows();
+      if (repairs || nowMillis - since >= HOLD_MILLIS) {
+        return false;
+      }
     }
-    leaderHeldUntil.put(shard, nowMillis + SPARE_MILLIS);
+    leaderHeldUntil.merge(shard, nowMillis + SPARE_MILLIS, Math::max);
     return true;
   }
 
@@ -173,6 +184,7 @@ public final class BalancePolicy {
                     .map(node -> new Member(shard.shard(), node))),
         nowMillis);
     load.observe(state, nowMillis);
+    following.observe(state, nowMillis);
     leveling.observe(state, nowMillis);
   }
 
@@ -190,8 +202,8 @@ public final class BalancePolicy {
         : Optional.empty();
   }
 
-  private static List<ShardState> without(Map<Integer, Long> held, List<ShardState> shards) {
-    return shards.stream().filter(shard -> !held.containsKey(shard.shard())).toList();
+  private static List<ShardState> without(Set<Integer> held, List<ShardState> shards) {
+    return shards.stream().filter(shard -> !held.contains(shard.shard())).toList();
   }
 
   private static List<String> targets(ClusterState state, Predicate<NodeState> condition) {

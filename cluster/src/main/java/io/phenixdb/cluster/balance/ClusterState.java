@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     labels
  * @param rowsAreMoving whether rows move between shards, so that their sizes and loads are
  *     transient
+ * @param clients by shard
  * @param sharing null while each shard needs a group of its own, because a node is not upgraded
  */
 public record ClusterState(
@@ -22,12 +23,14 @@ public record ClusterState(
     List<ShardState> shards,
     Map<String, String> settings,
     boolean rowsAreMoving,
+    Map<Integer, ClientLoad> clients,
     @Nullable ShardLayout sharing) {
 
   public ClusterState {
     nodes = List.copyOf(nodes);
     shards = List.copyOf(shards);
     settings = Map.copyOf(settings);
+    clients = Map.copyOf(clients);
   }
 
   /** How many groups there should be, if there are enough shards. */

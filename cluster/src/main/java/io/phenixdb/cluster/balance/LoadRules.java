@@ -51,7 +51,7 @@ final class LoadRules {
         nowMillis);
   }
 
-  /** Once every node leads two shards, more shards help only against uneven load. */
+  /** Once there is a shard for every node, more shards help only against uneven load. */
   private static double hotWrites(ClusterState state) {
     double limit = ShardSetting.SHARD_SPLIT_WRITES.in(state.settings());
     double mean =
@@ -59,7 +59,7 @@ final class LoadRules {
             .mapToDouble(shard -> shard.load().writesPerSecond())
             .average()
             .orElse(0);
-    return state.shards().size() < 2 * state.votingNodes() ? limit : Math.max(limit, 2 * mean);
+    return state.shards().size() < state.votingNodes() ? limit : Math.max(limit, 2 * mean);
   }
 
   private static Stream<Integer> those(ClusterState state, Predicate<ShardState> condition) {

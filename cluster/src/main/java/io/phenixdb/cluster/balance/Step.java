@@ -19,12 +19,24 @@ public record Step(
     ADD_LISTENER,
     DROP_REPLICA,
     MOVE_LEADER,
+    /** Moves the leader too, but only if that aborts no transaction. */
+    FOLLOW_CLIENTS,
     /** A new group takes half of this one. */
     SPLIT,
     /** The shards up to this one get equal parts of the hash ring. Missing ones are created. */
     RESHARD,
     /** The shards are spread over the groups up to this one. */
     REGROUP;
+
+    /** Whether it changes the leader and nothing else. */
+    public boolean movesLeader() {
+      return this == MOVE_LEADER || this == FOLLOW_CLIENTS;
+    }
+
+    /** Whether it changes which group stores a row. */
+    public boolean movesRows() {
+      return this == SPLIT || this == RESHARD || this == REGROUP;
+    }
 
     /** As {@code sys.shard_moves} shows it. */
     public String text() {

@@ -81,20 +81,33 @@ class BalancePolicyTest extends ClusterModel {
   }
 
   @Test
-  void leadersWithLoadsAreSparedButNotForEver() {
+  void leadersWithLongTransactionsAreSparedButNotForEver() {
     start(3, 3, 6);
     settle();
     nodes.add(new NodeState("new", "", true, true, false));
     List<String> leaders = shards.stream().map(ShardState::leader).toList();
-    shards.forEach(shard -> assertTrue(policy.spareLeader(shard.shard(), now)));
-    assertFalse(policy.spareLeader(1, now), "a step in spite of the hold is a repair");
+    shards.forEach(shard -> assertTrue(spare(shard.shard())));
+    assertFalse(spare(1), "a step in spite of the hold is a repair");
     assertEquals(
         List.of(),
         after(0).stream().filter(step -> step.action() == Step.Action.MOVE_LEADER).toList());
     assertEquals(leaders, shards.stream().map(ShardState::leader).toList());
     after(600);
-    assertFalse(policy.spareLeader(1, now));
+    assertFalse(spare(1));
     assertTrue(count(shard -> "new".equals(shard.leader())) > 0);
+  }
+
+  private boolean spare(int shard) {
+    return policy.spare(new Step(Step.Action.MOVE_LEADER, shard, "n0", "new", ""), now);
+  }
+
+  @Test
+  void regroupingWaitsForLongTransactionsButNotForEver() {
+    Step regroup = new Step(Step.Action.REGROUP, 5, null, null, "");
+    assertTrue(policy.spare(regroup, now));
+    assertTrue(policy.spare(regroup, now + 1_000));
+    assertTrue(policy.spare(regroup, now + 599_000));
+    assertFalse(policy.spare(regroup, now + 600_000));
   }
 
   @Test
@@ -210,6 +223,17 @@ class BalancePolicyTest extends ClusterModel {
     load(0, new ShardState.Load(1, 400L << 30, 0, 0));
     IntStream.range(0, 20).forEach(_ -> after(60));
     assertEquals(8, shards.size());
+  }
+
+  @Test
+  void evenWritesSplitShardsOnlyUntilEveryNodeHasOne() {
+    start(3, 3, 3);
+    IntStream.range(0, 3).forEach(i -> load(i, new ShardState.Load(1 / 3.0, 0, 0, 1e6)));
+    assertEquals(List.of(), after(3_600));
+    start(3, 3, 2);
+    IntStream.range(0, 2).forEach(i -> load(i, new ShardState.Load(0.5, 0, 0, 1e6)));
+    after(60);
+    assertEquals(3, shards.size());
   }
 
   @Test

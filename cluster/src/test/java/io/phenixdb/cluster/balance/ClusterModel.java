@@ -25,6 +25,7 @@ abstract class ClusterModel {
   final List<NodeState> nodes = new ArrayList<>();
   final List<ShardState> shards = new ArrayList<>();
   final Map<String, String> settings = new HashMap<>();
+  final Map<Integer, ClientLoad> clients = new HashMap<>();
   boolean rowsAreMoving;
   @Nullable ShardLayout sharing;
   long now;
@@ -84,7 +85,7 @@ abstract class ClusterModel {
   }
 
   ClusterState state() {
-    return new ClusterState(nodes, shards, settings, rowsAreMoving, sharing);
+    return new ClusterState(nodes, shards, settings, rowsAreMoving, clients, sharing);
   }
 
   int count(Predicate<ShardState> condition) {
@@ -135,7 +136,7 @@ abstract class ClusterModel {
       case MOVE_REPLICA, ADD_VOTER -> voters.add(requireNonNull(step.to()));
       case ADD_LISTENER -> listeners.add(requireNonNull(step.to()));
       case DROP_REPLICA, RESHARD, REGROUP -> {}
-      case MOVE_LEADER -> {
+      case MOVE_LEADER, FOLLOW_CLIENTS -> {
         voters = old.voters();
         leader = step.to();
       }

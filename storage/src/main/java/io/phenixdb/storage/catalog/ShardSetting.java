@@ -30,7 +30,9 @@ public enum ShardSetting {
    */
   SHARD_PLANNED_NODES(1, 1, Integer.MAX_VALUE),
   /** The number of groups that store the shards; 0 leaves it to the database. */
-  SHARD_GROUPS(0, 0, ShardMap.MAX_SHARDS);
+  SHARD_GROUPS(0, 0, ShardMap.MAX_SHARDS),
+  /** The requests a second with which a node attracts the leader of a group; 0 turns that off. */
+  SHARD_FOLLOW_REQUESTS(100, 0, Integer.MAX_VALUE);
 
   private final int standard;
   private final int min;

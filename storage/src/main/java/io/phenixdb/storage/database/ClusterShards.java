@@ -104,6 +104,13 @@ final class ClusterShards implements ShardControl {
   }
 
   @Override
+  public void countRouted(int group) {
+    if (group >= 1 && group <= set.count()) {
+      set.node().countRouted(group);
+    }
+  }
+
+  @Override
   public String self() {
     return hosting.self();
   }

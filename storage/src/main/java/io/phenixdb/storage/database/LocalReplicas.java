@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.engine.report.ShardDemand;
 import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.error.DatabaseException;
@@ -30,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class LocalReplicas implements ReplicaEngines {
   private static final String SEED = "the manifest of a new shard";
 
-  /** The first revision of the protocol in which nodes report their loads. */
-  private static final int LOADS_REVISION = 6;
+  /** The first revision of the protocol in which nodes count their demand, and can pause. */
+  private static final int DEMAND_REVISION = 6;
 
   private final StorageDatabase first;
   private final ShardFiles files;
@@ -159,8 +160,21 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public boolean mayHaveLoads(int group) {
-    return first.allNodesHave(LOADS_REVISION) && shards.set().node().mayHaveLoads(group);
+  public boolean mayHaveLongTransactions(int group) {
+    return first.allNodesHave(DEMAND_REVISION)
+        && shards.set().node().mayHaveLongTransactions(group);
+  }
+
+  @Override
+  public boolean pause(int group) {
+    return first.allNodesHave(DEMAND_REVISION) && shards.set().node().pause(group);
+  }
+
+  @Override
+  public Map<String, Map<Integer, ShardDemand>> demand() {
+    return groupCount() > 0 && first.allNodesHave(DEMAND_REVISION)
+        ? shards.set().node().demandOfAll()
+        : Map.of();
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.engine.report.ShardDemand;
 import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +61,17 @@ public interface ReplicaEngines {
   /** Why an open engine cannot commit until it is opened again, or null. */
   @Nullable DatabaseException broken(int shard);
 
-  /** Whether a change of a group's leader could abort a transaction that has written much. */
-  boolean mayHaveLoads(int group);
+  /** Whether a transaction may be open on a group that is too long for {@link #pause}. */
+  boolean mayHaveLongTransactions(int group);
+
+  /**
+   * Has the leader of a group admit no transactions for a moment, so that it can hand over without
+   * aborting any. Returns false, and admits them again, if the open ones do not end soon.
+   */
+  boolean pause(int group);
+
+  /** The demand of the nodes that answer soon, by node and group. */
+  Map<String, Map<Integer, ShardDemand>> demand();
 
   /** The size and the load of a replica. */
   ShardUsage usage(int shard);

@@ -49,6 +49,9 @@ public interface ShardControl {
   /** The latest moves of rows that any node has made since it was opened, the oldest first. */
   List<ShardMove> moves();
 
+  /** Counts a statement that a driver has sent to this node because its key is in a group. */
+  default void countRouted(int group) {}
+
   /** The id of this node; null outside a cluster. */
   default @Nullable String self() {
     return null;

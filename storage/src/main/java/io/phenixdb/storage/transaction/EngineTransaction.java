@@ -82,7 +82,6 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   private @Nullable ServerRoles roles;
   private boolean branch;
   private boolean ended;
-  private boolean isLoad;
   private int lockMarks;
 
   /** What a transaction is begun with. */
@@ -853,9 +852,6 @@ final class EngineTransaction implements Transaction, LockingTransaction {
       return;
     }
     ended = true;
-    if (isLoad) {
-      system.countLoads(-1);
-    }
     if (serial != null) {
       serial.end();
     }
@@ -881,13 +877,5 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void close() {
     end();
-  }
-
-  /** Notes that it has written much; see {@link TransactionSystem#hasLoads}. */
-  void markLoad() {
-    if (!isLoad && !ended) {
-      isLoad = true;
-      system.countLoads(1);
-    }
   }
 }

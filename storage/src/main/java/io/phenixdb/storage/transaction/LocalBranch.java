@@ -219,7 +219,8 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public BatchCursor run(ShardTask task) {
-    return task.open(local, shard);
+    BatchCursor rows = task.open(local, shard);
+    return task.isShort() ? rows : new TimedCursor(rows, local.system().fragmentNanos());
   }
 
   /** It never commits, since that would save no message. */

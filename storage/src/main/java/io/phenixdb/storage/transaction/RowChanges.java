@@ -23,11 +23,6 @@ import org.jspecify.annotations.Nullable;
  * transaction's thread.
  */
 final class RowChanges {
-  /** A transaction with so many new rows or bytes in a table is costly to repeat. */
-  private static final int LOAD_ROWS = 1_000;
-
-  private static final long LOAD_BYTES = 1L << 20;
-
   private final EngineTransaction transaction;
   private final TransactionSystem system;
   private final WriteSet writes;
@@ -98,9 +93,6 @@ final class RowChanges {
     TableWriteSet own = writesTo(table);
     int from = own.ordinals();
     long[] rowIds = own.append(table.columnIds(), columns, rows.size());
-    if (own.standingCount() >= LOAD_ROWS || own.heldBytes() >= LOAD_BYTES) {
-      transaction.markLoad();
-    }
     writes.inserted(own, from, ofCommitted ? changed : null);
     try {
       if (changed == null || UniqueKeys.mayChange(table, changed)) {

@@ -52,7 +52,7 @@ public final class TransactionSystem {
   private final LongAdder conflicts = new LongAdder();
   private final LongAdder rejections = new LongAdder();
   private final LongAdder branchReads = new LongAdder();
-  private final AtomicLong loads = new AtomicLong();
+  private final LongAdder fragmentNanos = new LongAdder();
   private volatile @Nullable AccessRecorder recorder;
   private volatile @Nullable Coordinator coordinator;
   private volatile @Nullable Coordinator standby;
@@ -90,15 +90,6 @@ public final class TransactionSystem {
   /** Has it recorded what transactions read; null to stop. */
   public void record(@Nullable AccessRecorder accesses) {
     recorder = accesses;
-  }
-
-  /** Whether a transaction is open that has written much, and so is costly to repeat. */
-  public boolean hasLoads() {
-    return loads.get() > 0;
-  }
-
-  void countLoads(int change) {
-    loads.addAndGet(change);
   }
 
   /** Where it is recorded what is read, or null. */
@@ -241,6 +232,11 @@ public final class TransactionSystem {
   /** The snapshots and lookups by key that this replica of a shard has served. */
   public long branchReads() {
     return branchReads.sum();
+  }
+
+  /** The time that this replica of a shard has spent on tasks that are not short. */
+  public LongAdder fragmentNanos() {
+    return fragmentNanos;
   }
 
   /**

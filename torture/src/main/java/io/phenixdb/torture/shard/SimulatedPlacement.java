@@ -72,7 +72,7 @@ final class SimulatedPlacement {
   }
 
   ClusterState state() {
-    return new ClusterState(nodes, shards, FIXED_SHARDS, false, null);
+    return new ClusterState(nodes, shards, FIXED_SHARDS, false, Map.of(), null);
   }
 
   private void join() {
@@ -145,7 +145,7 @@ final class SimulatedPlacement {
         shards.set(index, with(shard, voters, shard.leader()));
         nowMillis += shard.load().bytes() / COPY_BYTES_PER_MILLI;
       }
-      case ADD_VOTER, ADD_LISTENER, DROP_REPLICA, SPLIT, RESHARD, REGROUP ->
+      case ADD_VOTER, ADD_LISTENER, DROP_REPLICA, FOLLOW_CLIENTS, SPLIT, RESHARD, REGROUP ->
           throw new IllegalStateException("three voters without load call for no " + step);
     }
   }

@@ -52,6 +52,7 @@ final class RoutedCall {
   /** Brings the node and the session up to what the client has seen, or refuses the request. */
   void admit(RouteRequest route) throws SQLException {
     engine.observeClock(route.clock());
+    engine.shards().countRouted(route.shard());
     if (engine.catalog().version() < route.catalogVersion()) {
       engine.catchUp(0);
     }

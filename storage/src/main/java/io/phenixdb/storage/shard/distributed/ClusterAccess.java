@@ -89,6 +89,7 @@ final class ClusterAccess implements ShardAccess {
         && node.followerReads().begin(shard, start) instanceof Branch follower) {
       return follower;
     }
+    node.demand().countRequest(shard);
     Branch branch =
         node.peers()
             .atLeader(
@@ -120,6 +121,7 @@ final class ClusterAccess implements ShardAccess {
       Catalog catalog,
       ShardTask task,
       Supplier<BatchCursor> otherwise) {
+    node.demand().countRequest(shard);
     Supplier<BatchCursor> atLeader = () -> runAtLeader(shard, start, catalog, task, otherwise);
     return task.isShort()
         ? node.shortTasks().start(shard, start, catalog, task, atLeader)
@@ -171,7 +173,11 @@ final class ClusterAccess implements ShardAccess {
     } else if (leader != null) {
       branch = beginWithWrite(leader, shard, start, transaction, mayLag);
     }
-    return branch != null ? forWriting(branch) : begin(shard, start, transaction);
+    if (branch == null) {
+      return begin(shard, start, transaction);
+    }
+    node.demand().countRequest(shard);
+    return forWriting(branch);
   }
 
   private @Nullable Branch beginHere(

@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.ShardHosting;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.ShardTask;
+import io.phenixdb.storage.engine.report.ShardDemand;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import io.phenixdb.storage.table.state.HybridClock;
@@ -62,6 +63,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final SnapshotReads reads = new SnapshotReads(this);
   private final FollowerReads followerReads = new FollowerReads(this);
   private final ShortTasks shortTasks = new ShortTasks(this);
+  private final DemandCounts demand = new DemandCounts(this);
   private final KeyProbes probes = new KeyProbes(this);
   private final RemoteSequences sequences = new RemoteSequences(this);
   private final ClusterExports exports = new ClusterExports(this);
@@ -226,6 +228,12 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
 
   @Override
   public boolean servesNewest(int shard) {
+    demand.countRequest(shard);
+    return tryServeNewest(shard);
+  }
+
+  /** As {@link #servesNewest}, for a session on any node. */
+  boolean tryServeNewest(int shard) {
     if (participant(shard) instanceof ShardParticipant leader && leader.servesNewest()) {
       leader.system().countBranchRead();
       return true;
@@ -302,6 +310,10 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
           return true;
         });
     return decoded;
+  }
+
+  DemandCounts demand() {
+    return demand;
   }
 
   ShortTasks shortTasks() {
@@ -387,10 +399,25 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     }
   }
 
-  /** Whether the leader of a shard has a load open, or does not answer soon. */
-  public boolean mayHaveLoads(int shard) {
-    return nodes.leader(shard) instanceof String leader
-        && peers.askAll(peer -> peer.hasLoads(shard)).getOrDefault(leader, true);
+  /** Whether the leader of a shard has a long transaction open, or does not answer soon. */
+  public boolean mayHaveLongTransactions(int shard) {
+    return !Boolean.FALSE.equals(
+        peers.askLeaderBriefly(shard, leader -> leader.hasLongBranches(shard)));
+  }
+
+  /** As {@link OpenBranches#pause}, at the leader of a shard. */
+  public boolean pause(int shard) {
+    return Boolean.TRUE.equals(peers.askLeaderBriefly(shard, leader -> leader.pause(shard)));
+  }
+
+  /** Counts a statement that a driver has sent to this node because of its key. */
+  public void countRouted(int shard) {
+    demand.countRouted(shard);
+  }
+
+  /** The demand of all nodes that answer soon, by node and group. */
+  public Map<String, Map<Integer, ShardDemand>> demandOfAll() {
+    return peers.askAll(PeerService::demand);
   }
 
   /** The locks on all nodes that answer soon. */

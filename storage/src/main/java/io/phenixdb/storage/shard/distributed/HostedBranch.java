@@ -95,7 +95,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   boolean begin(
       int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait, boolean mayLag) {
     ShardParticipant participant = node.participant(shard);
-    if (participant == null || !participant.leads()) {
+    if (participant == null || !participant.leads() || !participant.branches().tryAdd(this)) {
       return false;
     }
     try {
@@ -114,6 +114,10 @@ final class HostedBranch implements BranchService, Conversation.Owned {
         throw e;
       }
       return false;
+    } finally {
+      if (begun == null) {
+        participant.branches().remove(this);
+      }
     }
   }
 
@@ -334,6 +338,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   private void endBranch() {
     if (!ended.getAndSet(true)) {
       branch().end();
+      begun().participant().branches().remove(this);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.LockInfo;
+import io.phenixdb.storage.engine.report.ShardDemand;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.replication.CommitLedger;
@@ -108,15 +109,33 @@ interface PeerService {
   @MethodId(221333218)
   ClusterExports.@Nullable Export exportedSnapshot(String id);
 
-  /** Whether the node's replica of a shard has an open load. Only from revision 6 on. */
+  /** As {@link OpenBranches#hasLong}. Only from revision 6 on. */
   @MethodId(2701)
-  boolean hasLoads(int shard);
+  boolean hasLongBranches(int shard);
+
+  /** As {@link OpenBranches#pause}. Only from revision 6 on. */
+  @MethodId(2711)
+  boolean pause(int shard);
+
+  /** The node's demand for each group. Only from revision 6 on. */
+  @MethodId(2712)
+  Map<Integer, ShardDemand> demand();
 
   /** The answers of this node. */
   record Local(ClusterNode node) implements PeerService {
     @Override
-    public boolean hasLoads(int shard) {
-      return participant(shard).system().hasLoads();
+    public boolean hasLongBranches(int shard) {
+      return participant(shard).branches().hasLong();
+    }
+
+    @Override
+    public boolean pause(int shard) {
+      return participant(shard).branches().pause();
+    }
+
+    @Override
+    public Map<Integer, ShardDemand> demand() {
+      return node.demand().all();
     }
 
     private ShardParticipant participant(int shard) {

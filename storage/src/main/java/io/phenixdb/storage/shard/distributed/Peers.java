@@ -144,6 +144,13 @@ public final class Peers {
         node -> rpc.ask(node, service, call));
   }
 
+  /** The answer of the presumed leader of a shard; null unless it gives one soon. */
+  <T> @Nullable T askLeaderBriefly(int shard, Function<PeerService, T> call) {
+    return nodes.leader(shard) instanceof String leader
+        ? answersOf(Stream.of(leader), node -> ask(node, call)).get(leader)
+        : null;
+  }
+
   private <T> Map<String, T> answersOf(Stream<String> asked, Function<String, T> call) {
     Map<String, T> results = new ConcurrentHashMap<>();
     CompletableFuture<?>[] calls =

@@ -100,7 +100,7 @@ final class RemoteLookups {
   /** Empty also where reads are recorded, because the record names the session. */
   private Optional<PointReader> reader(int shard, PointLookup lookup) {
     CatalogVersion catalog = node.catalog();
-    return node.servesNewest(shard)
+    return node.tryServeNewest(shard)
             && catalog.version() == lookup.catalogVersion()
             && catalog.table(lookup.tableId()) instanceof TableDefinition table
             && node.participant(shard) instanceof ShardParticipant leader

@@ -48,6 +48,7 @@ final class ShardParticipant {
   /** By the least timestamp that they can get. */
   private final ConcurrentNavigableMap<Long, Pending> pending = new ConcurrentSkipListMap<>();
 
+  private final OpenBranches branches = new OpenBranches();
   private final AtomicLong completeThrough = new AtomicLong();
   private volatile long readyTerm;
 
@@ -98,6 +99,10 @@ final class ShardParticipant {
 
   DatabaseState state() {
     return system().state();
+  }
+
+  OpenBranches branches() {
+    return branches;
   }
 
   DistributedCommits commits() {

@@ -70,6 +70,7 @@ final class SnapshotReads {
     if (leader == null || !isElsewhere(leader)) {
       return () -> read instanceof SnapshotRead.Versions ? tryRead(request, 0) : null;
     }
+    node.demand().countRequest(read.shard());
     FollowerReads reads = node.followerReads();
     // The search that follows needs the same confirmation.
     if (read instanceof SnapshotRead.WordCounts
