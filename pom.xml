@@ -103,6 +103,9 @@
     <tpch.version>1.4</tpch.version>
     <zstd.version>1.5.7-28</zstd.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <!-- The last release of OTLP's message classes for protobuf 3, which Avatica needs. -->
+    <opentelemetry-proto.version>1.3.2-alpha</opentelemetry-proto.version>
+    <influxdb-client.version>7.3.0</influxdb-client.version>
     <hardwood.version>1.1.0.Final</hardwood.version>
     <snappy.version>1.1.10.8</snappy.version>
     <lz4.version>1.10.3</lz4.version>
@@ -169,6 +172,18 @@
         <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-okhttp</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><version>${opentelemetry.version}</version></dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>${opentelemetry-proto.version}</version>
+        <exclusions><exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></exclusion></exclusions>
+      </dependency>
+      <!-- Without what would change the versions that the server is packaged with. -->
+      <dependency>
+        <groupId>com.influxdb</groupId><artifactId>influxdb-client-java</artifactId><version>${influxdb-client.version}</version><scope>test</scope>
+        <exclusions>
+          <exclusion><groupId>commons-codec</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>commons-io</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId><version>${hardwood.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>

@@ -19,6 +19,8 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
@@ -28,6 +30,7 @@
     <!-- At hand for the launcher; programs that use this artifact choose themselves. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-s3</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope><optional>true</optional></dependency>
+    <dependency><groupId>com.influxdb</groupId><artifactId>influxdb-client-java</artifactId></dependency>
   </dependencies>
   <build>
     <resources>

@@ -3,6 +3,7 @@ package io.phenixdb.server.http;
 import io.phenixdb.server.limit.ClientRates;
 import io.phenixdb.server.limit.RequestMemory;
 import io.phenixdb.server.limit.RequestSlots;
+import io.phenixdb.server.telemetry.TelemetryPaths;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.schedule.Waiting;
@@ -45,10 +46,18 @@ final class AdmissionHandler extends HandlerWrapper {
       String target, Request base, HttpServletRequest request, HttpServletResponse response)
       throws IOException, ServletException {
     if (!rates.take(request.getRemoteAddr(), limits.get().clientRequestsPerSecond())) {
-      refuse(base, response, TOO_MANY_REQUESTS, "too many requests from this client");
+      // By default Prometheus drops the samples of a request that gets 429.
+      int status =
+          target.equals(TelemetryPaths.REMOTE_WRITE)
+              ? HttpServletResponse.SC_SERVICE_UNAVAILABLE
+              : TOO_MANY_REQUESTS;
+      refuse(base, response, status, "too many requests from this client");
       return;
     }
-    RequestSlots.Slot slot = enterOrQueue(request.getContentLengthLong());
+    // Telemetry never takes the slots that are kept for cancelling and closing.
+    boolean telemetry = TelemetryPaths.writes().contains(target);
+    RequestSlots.Slot slot =
+        enterOrQueue(telemetry ? Long.MAX_VALUE : request.getContentLengthLong());
     if (slot == null) {
       refuse(base, response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "the server is busy");
       return;
@@ -57,7 +66,11 @@ final class AdmissionHandler extends HandlerWrapper {
       Waiting.holding(
           slot,
           () -> {
-            handleWithMemory(target, base, request, response);
+            if (telemetry) { // Its endpoint takes memory by the decompressed length.
+              super.handle(target, base, request, response);
+            } else {
+              handleWithMemory(target, base, request, response);
+            }
             return null;
           });
     } catch (IOException | ServletException | RuntimeException e) {

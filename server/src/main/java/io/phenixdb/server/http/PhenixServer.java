@@ -21,6 +21,7 @@ import io.phenixdb.server.rest.ApiDescription;
 import io.phenixdb.server.rest.GraphQlEndpoint;
 import io.phenixdb.server.rest.SqlEndpoint;
 import io.phenixdb.server.spi.HeaderLogin;
+import io.phenixdb.server.telemetry.TelemetryEndpoint;
 import io.phenixdb.server.web.BrowserWatch;
 import io.phenixdb.server.web.ConsoleApi;
 import io.phenixdb.server.web.ConsoleFiles;
@@ -140,6 +141,12 @@ public final class PhenixServer implements AutoCloseable {
     ConsoleApi console =
         new ConsoleApi(
             database, meta, () -> settings.options().silence(), PhenixServer::watchBrowser);
+    TelemetryEndpoint telemetry =
+        new TelemetryEndpoint(
+            login,
+            database.clock(),
+            new TelemetryEndpoint.Limits(() -> settings.options().maxRequestBytes(), timeoutMillis),
+            prometheus);
     CallerHandler caller = new CallerHandler();
     caller.setHandler(
         new HandlerList(
@@ -147,6 +154,7 @@ public final class PhenixServer implements AutoCloseable {
             console,
             new SqlEndpoint(login, timeoutMillis),
             graphQl,
+            telemetry,
             new AvaticaEndpoint(new LocalService(meta))));
     admission.setHandler(caller);
     HandlerList handlers =

@@ -2,6 +2,7 @@ package io.phenixdb.server.http;
 
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.server.rest.GraphQlEndpoint;
+import io.phenixdb.server.telemetry.TelemetryPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongSupplier;
@@ -13,7 +14,8 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
 
 /**
  * Refuses what is no POST (405), has no length (411) or is longer than the limit (413), before any
- * of it is read; lets the rest through.
+ * of it is read; lets the rest through. Telemetry needs no length, because its endpoint bounds what
+ * it reads.
  */
 final class RequestLimitHandler extends AbstractHandler {
   private final LongSupplier limit;
@@ -30,13 +32,16 @@ final class RequestLimitHandler extends AbstractHandler {
     if (HttpMethod.GET.is(request.getMethod()) && target.equals(GraphQlEndpoint.PATH)) {
       return; // Its body is not read.
     }
+    if (target.equals(TelemetryPaths.PING)) {
+      return; // Its body is not read either.
+    }
     if (!HttpMethod.POST.is(request.getMethod())) {
       refuse(base, response, HttpServletResponse.SC_METHOD_NOT_ALLOWED, "use GET or POST");
       return;
     }
     long length = request.getContentLengthLong();
     long maxBytes = Math.min(limit.getAsLong(), HeapLimits.REQUEST_BYTES);
-    if (length < 0) {
+    if (length < 0 && !TelemetryPaths.writes().contains(target)) {
       refuse(
           base, response, HttpServletResponse.SC_LENGTH_REQUIRED, "a request needs Content-Length");
     } else if (length > maxBytes) {

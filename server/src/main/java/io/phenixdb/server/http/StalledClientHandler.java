@@ -61,7 +61,8 @@ final class StalledClientHandler extends HandlerWrapper {
     }
     output.setInterceptor(new LongWrites(output.getInterceptor(), client, reading));
     base.getHttpInput().addInterceptor(new SteadyBody(pace()));
-    if (request.getContentLengthLong() > SHORT_BYTES) {
+    if (request.getContentLengthLong() > SHORT_BYTES
+        || request.getHeader("Transfer-Encoding") != null) {
       limitWaits(client);
     }
     try {

@@ -38,7 +38,7 @@ public final class ObservationHandler extends AbstractHandler {
       case "/health/live" -> health(base, response, checks.notLive());
       case "/health/ready" -> health(base, response, checks.notReady());
       case "/health" -> health(base, response, checks.notHealthy());
-      case "/graphql" -> {} // Its endpoint comes behind the admission of requests.
+      case "/graphql", "/ping" -> {} // Their endpoints come behind the admission of requests.
       default -> {
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         answer(

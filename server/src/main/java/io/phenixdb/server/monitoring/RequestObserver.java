@@ -2,6 +2,7 @@ package io.phenixdb.server.monitoring;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.phenixdb.server.telemetry.TelemetryPaths;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.eclipse.jetty.server.handler.HandlerWrapper;
  *
  * <p>Meter: {@code phenix.http.requests}, tags {@code endpoint} ({@code frames} is the driver,
  * {@code avatica} other clients of its protocol, {@code console} browsers, {@code graphql}, {@code
- * monitoring} the rest) and {@code status}. Refused requests are among them: 429, 503.
+ * telemetry}, {@code monitoring} the rest) and {@code status}. Refused requests are among them:
+ * 429, 503.
  */
 public final class RequestObserver extends HandlerWrapper {
   private static final Duration[] BOUNDS = {
@@ -87,6 +89,9 @@ public final class RequestObserver extends HandlerWrapper {
     }
     if (target.equals("/graphql")) {
       return "graphql";
+    }
+    if (TelemetryPaths.writes().contains(target)) {
+      return "telemetry";
     }
     if (target.startsWith("/console")) {
       return "console";

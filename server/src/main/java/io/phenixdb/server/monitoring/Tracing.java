@@ -15,6 +15,7 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.phenixdb.executor.session.PastStatement;
+import io.phenixdb.server.telemetry.TelemetryPaths;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
@@ -158,7 +159,9 @@ public final class Tracing extends HandlerWrapper implements AutoCloseable {
     if (target.startsWith("/console")) {
       return known + " /console";
     }
-    return ROUTES.contains(target) ? known + " " + target : known;
+    return ROUTES.contains(target) || TelemetryPaths.writes().contains(target)
+        ? known + " " + target
+        : known;
   }
 
   /** Adds a span for a statement that has just ended on this thread. */
