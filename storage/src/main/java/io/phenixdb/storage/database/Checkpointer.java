@@ -403,7 +403,7 @@ final class Checkpointer {
       state.tables().stream()
           .sorted(
               Comparator.comparingLong((TableStore store) -> store.keys().memoryBytes()).reversed())
-          .forEach(store -> store.keys().spill(sequencer::runBetweenApplies));
+          .forEach(this::spillKeys);
     }
     state.hotBudget().frozen();
     publish();
@@ -433,6 +433,12 @@ final class Checkpointer {
     }
   }
 
+  /** It bypasses the cache, and does not pause because writers may wait for the memory. */
+  private void spillKeys(TableStore store) {
+    BulkWork.run(
+        transactions.pacer(), () -> false, () -> store.keys().spill(sequencer::runBetweenApplies));
+  }
+
   /** Sorts and merges the keys of all tables. It does not wait for a checkpoint. */
   void maintainKeys() {
     LiveSnapshots live = state.snapshots().live(state.published().timestamp());
@@ -449,7 +455,8 @@ final class Checkpointer {
 
   /** Leaves most of the processors and the disk to transactions, unless they need the memory. */
   private <T> T paced(Supplier<T> work) {
-    return BulkWork.callCached(transactions.pacer(), () -> !state.hotBudget().isNearlyFull(), work);
+    return BulkWork.call(
+        transactions.pacer(), () -> !state.hotBudget().isNearlyFull(), depot.hasSpareCache(), work);
   }
 
   private void freeze(TableStore store, TableDefinition table, long boundary, long oldest) {

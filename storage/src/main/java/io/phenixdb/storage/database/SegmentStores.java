@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentStores {
   private static final int KEPT_SHARE = 8;
-  private static final int CROWDED_KEPT_SHARE = 64;
   private static final int COUNT_SHARE = 64;
   private static final long MAX_COUNT_BYTES = 256L << 20;
 
@@ -116,14 +115,17 @@ final class SegmentStores {
     cache.shrink();
   }
 
-  /**
-   * How many bytes of decoded rows are worth keeping while a segment is written. A long load must
-   * not cycle its rows through a full cache, since the old generation would fill with evicted
-   * blocks.
-   */
+  /** How many bytes of decoded rows are worth keeping while a segment is written. */
   long keptBytes() {
-    long limit = cacheBytes();
-    return limit / (cache.usedBytes() < limit / 2 ? KEPT_SHARE : CROWDED_KEPT_SHARE);
+    return cacheBytes() / KEPT_SHARE;
+  }
+
+  /**
+   * Whether background work may bring blocks into the cache. If a long load cycled its rows through
+   * a full cache, evicted blocks would fill the old generation and cause full collections.
+   */
+  boolean hasSpareCache() {
+    return cache.usedBytes() < cacheBytes() / 2;
   }
 
   /** Leaves the memory of the cache to others. */

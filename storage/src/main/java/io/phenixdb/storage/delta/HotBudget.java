@@ -274,7 +274,8 @@ public final class HotBudget {
 
   /** Bytes that key indexes may have in use where they can be in files instead. */
   public long keyLimitBytes() {
-    return targetBytes / KEY_SHARE;
+    long ofDatabase = targetBytes / KEY_SHARE;
+    return share == null ? ofDatabase : share.keyLimit(ofDatabase);
   }
 
   /** Bytes in use by rows that are on their way into files. */

@@ -74,6 +74,22 @@ public final class HotShare {
     return bytes;
   }
 
+  /**
+   * This engine's part of a limit for the keys of its database: all that the other shards leave,
+   * and at least an equal part.
+   */
+  long keyLimit(long databaseBytes) {
+    long ofOthers = 0;
+    int shards = 1;
+    for (HotShare share : all) {
+      if (share != this && share.database == database) {
+        ofOthers += share.budget().keyBytes();
+        shards++;
+      }
+    }
+    return Math.max(databaseBytes / shards, databaseBytes - ofOthers);
+  }
+
   /** The engine of another database that would give back the most. */
   Optional<HotBudget> fullestElsewhere() {
     return all.stream()

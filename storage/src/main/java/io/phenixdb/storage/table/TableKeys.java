@@ -17,6 +17,7 @@ import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.memory.BuildTurns;
+import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.runtime.schedule.Pacer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,6 +48,15 @@ public final class TableKeys {
 
   /** A table that gains more rows between two rounds of maintenance is being loaded. */
   private static final int BULK_LOAD_ROWS = 100_000;
+
+  /**
+   * A table that gains more merges only small runs. Large ones would soon be merged again, and a
+   * busy heap has no contiguous room for their arrays without a full collection.
+   */
+  private static final int GROWING_ROWS = 2_000;
+
+  /** Such a run takes at most this share of the memory for keys. */
+  private static final int GROWING_RUN_SHARE = 8;
 
   /** Shards of hash tables that are swept while commits wait. */
   private static final int SHARDS_A_STEP = 4;
@@ -238,6 +248,7 @@ public final class TableKeys {
     }
     long liveRows = store.liveRows();
     boolean loading = liveRows - liveRowsSeen > BULK_LOAD_ROWS;
+    boolean growing = liveRows - liveRowsSeen > GROWING_ROWS;
     liveRowsSeen = liveRows;
     long commit = store.lastCommitTimestamp();
     long deadRows = store.deadRows();
@@ -261,9 +272,12 @@ public final class TableKeys {
         if (index.isDeferred()) {
           index.buildDeferred(pacer);
         } else if (unsorted >= MIN_SORTED_ROWS) {
-          ordered.sortNewRows();
+          BulkWork.run(pacer, () -> false, ordered::sortNewRows); // It leaves the cache alone.
         }
-        if (unread && !ordered.isBloated(liveRows)) {
+        if (unread && !(growing ? ordered.hasManyRuns() : ordered.isBloated(liveRows))) {
+          postponed = true;
+        } else if (growing) {
+          ordered.maintain(spill.budget().keyLimitBytes() / GROWING_RUN_SHARE);
           postponed = true;
         } else {
           ordered.maintain();

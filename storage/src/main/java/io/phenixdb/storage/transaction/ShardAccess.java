@@ -65,6 +65,9 @@ public interface ShardAccess {
     return otherwise.get();
   }
 
+  /** Notes that it inserts some rows into a shard. */
+  default void countRows(int shard, int rows) {}
+
   /** Whether a branch that moves to a new snapshot may have to wait for pending commits. */
   default boolean snapshotsWait() {
     return false;

@@ -36,6 +36,9 @@ public final class ShippedWrites {
   public List<Batch> write(
       int shard, BranchWrite write, @Nullable Consumer<CatalogVersion> validation) {
     long startNanos = System.nanoTime();
+    if (write instanceof BranchWrite.Insert insert) {
+      access.countRows(shard, insert.rows().size());
+    }
     Long commitsUnder = null;
     if (validation != null && branches.canCommitAlone(shard)) {
       CatalogVersion known = home.state().published().catalog();

@@ -33,4 +33,19 @@ class HotBudgetTest {
     assertEquals(List.of("soon", "due true", "due false"), calls);
     assertEquals(0, budget.usedBytes());
   }
+
+  @Test
+  void theShardsOfADatabaseShareOneLimitForKeys() {
+    HotShare share = new HotShare();
+    HotBudget first = new HotBudget(4_000, share);
+    HotBudget second = new HotBudget(4_000, share.sibling());
+    new HotBudget(4_000, share.ofAnotherDatabase()).addKeys(900);
+    assertEquals(1_000, first.keyLimitBytes());
+    second.addKeys(300);
+    assertEquals(700, first.keyLimitBytes());
+    second.addKeys(600);
+    assertEquals(500, first.keyLimitBytes());
+    first.addKeys(500);
+    assertEquals(500, second.keyLimitBytes());
+  }
 }

@@ -141,7 +141,7 @@ public final class OrderedIndex {
     if (small.size() > 1 && small.get(small.size() - 2).entries() < SMALL_ENTRIES) {
       from = Math.min(from, small.size() - 2);
     }
-    List<KeyRun> merged = withinLimit(small.subList(from, small.size()));
+    List<KeyRun> merged = withinLimit(small.subList(from, small.size()), MAX_RUN_BYTES);
     if (merged.size() > 1) {
       KeyRun run = merge(merged);
       merged.clear();
@@ -159,11 +159,11 @@ public final class OrderedIndex {
   }
 
   /** The last of some runs that together fit in one. */
-  private static List<KeyRun> withinLimit(List<KeyRun> runs) {
+  private static List<KeyRun> withinLimit(List<KeyRun> runs, long maxBytes) {
     int from = runs.size();
     for (long bytes = 0; from > 0; from--) {
       bytes += runs.get(from - 1).memoryBytes();
-      if (bytes > MAX_RUN_BYTES) {
+      if (bytes > maxBytes) {
         break;
       }
     }
@@ -184,11 +184,17 @@ public final class OrderedIndex {
    * Readers and commits continue meanwhile.
    */
   public void maintain() {
+    maintain(MAX_RUN_BYTES);
+  }
+
+  /** The same, but it makes no run that is larger than a size. */
+  public void maintain(long maxRunBytes) {
     List<KeyRun> heap = state.heap;
     List<KeyRun> large = heap.subList(0, large(heap));
     int dead = KeyRuns.firstOfDead(large, rowId -> !rows.isDead(rowId));
     List<KeyRun> due =
-        withinLimit(large.subList(Math.min(KeyRuns.firstOfSmall(large), dead), large.size()));
+        withinLimit(
+            large.subList(Math.min(KeyRuns.firstOfSmall(large), dead), large.size()), maxRunBytes);
     if (due.size() > 1 || (due.size() == 1 && dead == large.size() - 1)) {
       replace(due, merge(due));
     }
@@ -202,6 +208,11 @@ public final class OrderedIndex {
     List<KeyRun> heap = state.heap;
     return heap.size() > MAX_UNREAD_RUNS
         || heap.stream().mapToLong(KeyRun::entries).sum() > 2 * liveRows;
+  }
+
+  /** Whether readers will soon have to merge large runs themselves. */
+  public boolean hasManyRuns() {
+    return state.heap.size() > MAX_HEAP_RUNS / 2;
   }
 
   /** Gives a hash table to each run in the heap whose keys are looked up often. */

@@ -39,11 +39,12 @@ public final class BulkWork {
     ScopedValue.where(CURRENT, new BulkWork(pacer, mayPause, true)).run(work);
   }
 
-  /** As {@link #run}, for work on rows that the application is likely to read from the cache. */
-  public static <T> T callCached(Pacer pacer, BooleanSupplier mayPause, Supplier<T> work) {
+  /** As {@link #run}, for work on rows that the application may read from the cache. */
+  public static <T> T call(
+      Pacer pacer, BooleanSupplier mayPause, boolean fillsCache, Supplier<T> work) {
     return isCurrent()
         ? work.get()
-        : ScopedValue.where(CURRENT, new BulkWork(pacer, mayPause, false)).call(work::get);
+        : ScopedValue.where(CURRENT, new BulkWork(pacer, mayPause, !fillsCache)).call(work::get);
   }
 
   /** Whether this thread must not fill the block cache. */

@@ -159,6 +159,11 @@ final class ClusterAccess implements ShardAccess {
   }
 
   @Override
+  public void countRows(int shard, int rows) {
+    node.demand().countRows(shard, rows);
+  }
+
+  @Override
   public boolean snapshotsWait() {
     return true;
   }

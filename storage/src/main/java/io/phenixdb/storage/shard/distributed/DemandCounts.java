@@ -8,6 +8,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the {@link ShardDemand} of this node for each group. Thread-safe. */
 final class DemandCounts {
+  /** Sending so many rows costs about as much as one request. */
+  private static final int ROWS_PER_REQUEST = 100;
+
   private final ClusterNode node;
   private final Map<Integer, LongAdder> requests = new ConcurrentHashMap<>();
   private final Map<Integer, LongAdder> routed = new ConcurrentHashMap<>();
@@ -18,6 +21,10 @@ final class DemandCounts {
 
   void countRequest(int shard) {
     counter(requests, shard).increment();
+  }
+
+  void countRows(int shard, int rows) {
+    counter(requests, shard).add(rows / ROWS_PER_REQUEST);
   }
 
   void countRouted(int shard) {
