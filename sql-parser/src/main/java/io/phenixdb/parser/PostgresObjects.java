@@ -88,6 +88,7 @@ final class PostgresObjects {
           "ltree",
           "pg_stat_statements",
           "pg_trgm",
+          "timescaledb",
           "unaccent");
 
   private final String sql;

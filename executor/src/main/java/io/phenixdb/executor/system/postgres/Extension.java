@@ -26,7 +26,8 @@ enum Extension {
   UNACCENT("1.1", "", "unaccent"),
   BTREE_GIN("1.3", "", ""),
   BTREE_GIST("1.7", "", ""),
-  PG_STAT_STATEMENTS("1.10", "", "");
+  PG_STAT_STATEMENTS("1.10", "", ""),
+  TIMESCALEDB("2.13.0", "", "");
 
   private final String version;
   private final List<String> types;

@@ -19,6 +19,7 @@ public final class ExtensionComments {
       case "btree_gist" -> "support for indexing common datatypes in GiST";
       case "pg_stat_statements" ->
           "track planning and execution statistics of all SQL statements executed";
+      case "timescaledb" -> "hypertables and their policies, as tables with a TIERING clause";
       default -> "";
     };
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.statement.ddl.scope.TieringText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -78,7 +79,7 @@ record TableStatements(TableDefinition table, Catalog catalog) {
     List<String> statements = new ArrayList<>();
     if (table.tiering() instanceof TieringDefinition tiering && hasAge(tiering)) {
       statements.add(
-          new DdlText(catalog).alterOnly(table) + " SET " + DdlText.tiering(table, tiering));
+          new DdlText(catalog).alterOnly(table) + " SET " + TieringText.clause(table, tiering));
     }
     tierPolicies().forEach(policy -> statements.add(new DdlText(catalog).of(policy)));
     return statements;

@@ -129,6 +129,7 @@ import io.phenixdb.planner.statement.ddl.replication.PublicationPlanner;
 import io.phenixdb.planner.statement.ddl.routine.AggregatePlanner;
 import io.phenixdb.planner.statement.ddl.routine.CallPlanner;
 import io.phenixdb.planner.statement.ddl.routine.FunctionPlanner;
+import io.phenixdb.planner.statement.ddl.routine.TimescaleCalls;
 import io.phenixdb.planner.statement.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.statement.ddl.schema.CollationPlanner;
 import io.phenixdb.planner.statement.ddl.schema.DomainPlanner;
@@ -184,6 +185,9 @@ public final class CommandPlanner {
   public @Nullable PlannedStatement plan(
       SqlNode statement, PlanningContext context, QueryPlanning queries) {
     DdlScope scope = DdlScope.of(context, queries);
+    if (TimescaleCalls.plan(statement, scope) instanceof Command call) {
+      return call;
+    }
     return switch (statement) {
       case ExplainStatement explain -> null;
       case CreateTable create when create.query() instanceof ExecuteNamed execute ->

@@ -25,11 +25,24 @@ final class BuiltInProcedure {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
 
   private final String name;
+  private final String template;
   private final List<Parameter> parameters = new ArrayList<>();
   private final Map<String, String> pieces = new HashMap<>();
 
   BuiltInProcedure(String name) {
+    this(name, name);
+  }
+
+  /** A procedure that shares the resource of another name. */
+  BuiltInProcedure(String name, String template) {
     this.name = name;
+    this.template = template;
+  }
+
+  /** Appends an output parameter. */
+  BuiltInProcedure output(String parameter, String type) {
+    parameters.add(new Parameter(parameter, type, null, FunctionDefinition.Mode.OUT));
+    return this;
   }
 
   /** Appends a parameter, which is required if it has no default. */
@@ -64,8 +77,9 @@ final class BuiltInProcedure {
   }
 
   private String template() {
-    try (InputStream in = BuiltInProcedure.class.getResourceAsStream(name + ".sql")) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+    try (InputStream in = BuiltInProcedure.class.getResourceAsStream(template + ".sql")) {
+      return new String(
+          Objects.requireNonNull(in, template).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -34,7 +34,6 @@ public final class CallPlanner {
   /** Plans CALL. */
   public static Command plan(CallProcedure statement, DdlScope scope) {
     SqlCall call = statement.call;
-    InterpretedCalls calls = new InterpretedCalls(scope.context(), scope.queries());
     List<FunctionDefinition> candidates = UserFunctionNames.candidates(call, scope.context());
     String name = call.getOperator().getName();
     if (candidates.isEmpty()
@@ -45,6 +44,14 @@ public final class CallPlanner {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, "procedure " + name + " does not exist");
     }
+    return run(statement.title(), candidates, call, scope);
+  }
+
+  /** Plans the call of one of some procedures, as a statement with the given tag. */
+  static Command run(
+      String tag, List<FunctionDefinition> candidates, SqlCall call, DdlScope scope) {
+    InterpretedCalls calls = new InterpretedCalls(scope.context(), scope.queries());
+    String name = call.getOperator().getName();
     FunctionDefinition procedure =
         calls.choose(candidates, call, argument -> typeOf(argument, scope));
     if (!procedure.traits().procedure()) {
@@ -58,7 +65,7 @@ public final class CallPlanner {
             .mapToObj(i -> nameOf(arguments.get(i)))
             .toList();
     return new Command.RunProcedure(
-        statement.title(),
+        tag,
         // Everybody may call a built-in procedure, which has no id. Its statements are checked.
         procedure.id() == 0
             ? new InterpretedFunction(procedure, InterpretedFunction.Shape.ROWS, null)
@@ -71,7 +78,8 @@ public final class CallPlanner {
         receivers);
   }
 
-  private static @Nullable DataType typeOf(SqlNode argument, DdlScope scope) {
+  /** The type of an argument, or null if it takes that of its parameter. */
+  static @Nullable DataType typeOf(SqlNode argument, DdlScope scope) {
     return argument instanceof SqlCharStringLiteral
             || argument instanceof SqlDynamicParam
             || SqlUtil.isNullLiteral(argument, false)

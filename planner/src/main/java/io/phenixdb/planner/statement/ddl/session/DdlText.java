@@ -7,6 +7,7 @@ import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.graph.GraphText;
 import io.phenixdb.planner.statement.ddl.scope.ForeignOptions;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.statement.ddl.scope.TieringText;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -138,7 +139,7 @@ public record DdlText(Catalog catalog) {
     return text
         + (parents.isEmpty() ? "" : " INHERITS (" + String.join(", ", parents) + ")")
         + partitioning(table)
-        + (tiering == null ? "" : ' ' + tiering(table, tiering))
+        + (tiering == null ? "" : ' ' + TieringText.clause(table, tiering))
         + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning))
         + (tenantOption(table) instanceof String option ? " WITH " + option : "")
         + (distribution(table) instanceof String clause ? ' ' + clause : "");
@@ -185,7 +186,7 @@ public record DdlText(Catalog catalog) {
 
   /** The rules of a history with a blank before them; empty for none. */
   public static String ages(SystemVersioning versioning) {
-    return versioning.ages().isEmpty() ? "" : ' ' + steps(versioning.ages());
+    return versioning.ages().isEmpty() ? "" : ' ' + TieringText.steps(versioning.ages());
   }
 
   private String column(TableDefinition table, ColumnDefinition column) {
@@ -305,26 +306,6 @@ public record DdlText(Catalog catalog) {
 
   private TableDefinition table(long id) {
     return Objects.requireNonNull(catalog.table(id), () -> "table " + id);
-  }
-
-  /** The TIERING clause. */
-  public static String tiering(TableDefinition table, TieringDefinition tiering) {
-    return "TIERING ON ("
-        + Identifiers.text(table.columns().get(tiering.column()).name())
-        + ") "
-        + steps(tiering.steps());
-  }
-
-  private static String steps(List<TieringDefinition.Step> steps) {
-    return steps.stream().map(DdlText::step).collect(Collectors.joining(", ", "(", ")"));
-  }
-
-  private static String step(TieringDefinition.Step step) {
-    String what = step.tier() == null ? "DELETE" : step.tier().name();
-    boolean fromTheStart = step.afterMonths() == 0 && step.afterMicros() == 0;
-    return fromTheStart
-        ? what
-        : what + " AFTER " + new TierAge(step.afterMonths(), step.afterMicros()).sql();
   }
 
   /** The start of an ALTER TABLE that leaves a table's children as they are. */
