@@ -219,8 +219,9 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public BatchCursor run(ShardTask task) {
-    BatchCursor rows = task.open(local, shard);
-    return task.isShort() ? rows : new TimedCursor(rows, local.system().fragmentNanos());
+    return task.isShort()
+        ? task.open(local, shard)
+        : TimedCursor.open(() -> task.open(local, shard), local.system().fragmentNanos());
   }
 
   /** It never commits, since that would save no message. */
