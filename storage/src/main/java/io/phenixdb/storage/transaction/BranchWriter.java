@@ -70,7 +70,7 @@ record BranchWriter(LocalBranch branch) {
 
   private List<Batch> drain(ShardTask task) {
     List<Batch> output = new ArrayList<>();
-    try (BatchCursor rows = branch.run(task)) {
+    try (BatchCursor rows = task.open(branch.local(), branch.shard())) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         output.add(batch);
       }
