@@ -85,12 +85,12 @@ final class GroupCreation {
     }
   }
 
-  /** A node that is down copies its replicas when it is back. */
+  /** A node that is down, or is closing a replica, copies its replicas afterwards. */
   private void awaitUnlessDown(String node, CompletableFuture<NodeReport> reply) {
     try {
       directory.await(node, reply, alive);
     } catch (DatabaseException e) {
-      if (e.state() != SqlState.CONNECTION_FAILURE) {
+      if (e.state() != SqlState.CONNECTION_FAILURE && e.state() != SqlState.SHUTTING_DOWN) {
         throw e;
       }
     }
