@@ -50,7 +50,8 @@ class GeneratedStatementsTest {
       String url = server.createDatabase("generated");
       Search search = new Search(report, Search.USUAL_REPLAYS);
       for (long seed = first;
-          report.findings().isEmpty() && (seed < first + schemas || Instant.now().isBefore(end));
+          report.findings().isEmpty()
+              && (seed < first + schemasFor(report, schemas) || Instant.now().isBefore(end));
           seed++) {
         search.run(setup.apply(Setup.of(seed, url)), seed);
       }
@@ -61,6 +62,12 @@ class GeneratedStatementsTest {
             > 0.7 * report.count(Report.STATEMENTS, Report.QUERIES),
         "PostgreSQL judges most statements");
     return report;
+  }
+
+  /** A few schemas can have nearly empty tables by chance, so such a search continues. */
+  private static int schemasFor(Report report, int usual) {
+    long queries = report.count(Report.STATEMENTS, Report.QUERIES);
+    return report.count(Report.STATEMENTS, Report.WITH_ROWS) > queries / 2 ? usual : 3 * usual;
   }
 
   private static void check(Report report) {
