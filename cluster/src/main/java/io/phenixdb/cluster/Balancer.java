@@ -102,7 +102,7 @@ final class Balancer {
 
   private boolean tryStep(Step step) {
     try {
-      mover.run(step, open);
+      mover.run(step, open, () -> policy.spare(step, nowMillis()));
       return true;
     } catch (DatabaseException e) {
       LOGGER.warn(

@@ -3,6 +3,8 @@ package io.phenixdb.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.cluster.balance.Step;
+import io.phenixdb.storage.engine.OpenTransactions;
+import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.report.ShardDecision;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -11,6 +13,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,16 +53,28 @@ final class ShardMover {
 
   /** Returns when the step is done. What {@code alive} throws ends the wait. */
   void run(Step step, Runnable alive) {
+    run(step, alive, () -> false);
+  }
+
+  /**
+   * Runs a step that may be postponed.
+   *
+   * @param givesWay asked if open transactions do not end; if true, the step fails with 55P03
+   */
+  void run(Step step, Runnable alive, BooleanSupplier givesWay) {
+    ReplicaEngines engines = host.engines();
     LOGGER.info("shard {}: {}, because {}", step.shard(), step.action().text(), step.reason());
     long start = clock.millis();
     String failure = null;
     try {
       switch (step.action()) {
-        case SPLIT -> host.engines().splitGroup(step.shard(), step.reason());
-        case REGROUP -> host.engines().regroup(step.reason());
-        case RESHARD -> host.engines().reshard(step.shard(), step.reason());
+        case SPLIT ->
+            sparing(givesWay, open -> engines.splitGroup(step.shard(), step.reason(), open));
+        case REGROUP -> sparing(givesWay, open -> engines.regroup(step.reason(), open));
+        case RESHARD ->
+            sparing(givesWay, open -> engines.reshard(step.shard(), step.reason(), open));
         case MOVE_REPLICA, ADD_VOTER, ADD_LISTENER, DROP_REPLICA, MOVE_LEADER, FOLLOW_CLIENTS ->
-            drive(step, alive);
+            drive(step, alive, givesWay);
       }
     } catch (RuntimeException e) {
       failure = String.valueOf(e.getMessage());
@@ -78,7 +94,7 @@ final class ShardMover {
     }
   }
 
-  private void drive(Step step, Runnable alive) {
+  private void drive(Step step, Runnable alive, BooleanSupplier givesWay) {
     String obstacle = "it has no leader";
     int failedTransfers = 0;
     for (int attempt = 0; attempt < ATTEMPTS && failedTransfers < FAILED_TRANSFERS; attempt++) {
@@ -93,7 +109,7 @@ final class ShardMover {
         boolean transfers = request instanceof ShardRequest.Transfer;
         try {
           if (transfers) {
-            pause(step);
+            sparing(givesWay, open -> host.engines().pause(step.shard(), open));
           }
           directory.ask(group.node(), request, transfers ? TIMEOUT : COPY_TIMEOUT, alive);
           continue;
@@ -110,10 +126,15 @@ final class ShardMover {
     throw stuck(step.shard(), obstacle);
   }
 
-  /** Lets the open transactions end. If they do not, only a step that can wait gives way. */
-  private void pause(Step step) {
-    if (!host.engines().pause(step.shard()) && step.action() == Step.Action.FOLLOW_CLIENTS) {
-      throw stuck(step.shard(), "its open transactions do not end");
+  /** Makes a change without aborting transactions, or else with that unless it gives way. */
+  private static void sparing(BooleanSupplier givesWay, Consumer<OpenTransactions> change) {
+    try {
+      change.accept(OpenTransactions.SPARE);
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.LOCK_NOT_AVAILABLE || givesWay.getAsBoolean()) {
+        throw e;
+      }
+      change.accept(OpenTransactions.ABORT);
     }
   }
 

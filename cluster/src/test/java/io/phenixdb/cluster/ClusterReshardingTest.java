@@ -2,12 +2,20 @@ package io.phenixdb.cluster;
 
 import static io.phenixdb.cluster.LocalNodes.waitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.OpenTransactions;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +78,60 @@ class ClusterReshardingTest {
         assertThrows(
                 DatabaseException.class, () -> nodes.write("INSERT INTO item VALUES (0, -7, 1, 0)"))
             .code());
+  }
+
+  @Test
+  void aNewMapGivesWayToAnOpenWriterAndAbortsNoShortOne(@TempDir Path folder) throws IOException {
+    nodes.write("ALTER DATABASE SET shard_balancing = off");
+    nodes.write("CREATE TABLE loaded (n INT) DISTRIBUTED BY (n)");
+    Path file = Files.write(folder.resolve("rows.csv"), List.of("1", "2", "3", "4", "5", "6"));
+    int follower = (nodes.leader() + 1) % 3;
+    try (Session open = nodes.database(follower).connect("me")) {
+      LocalNodes.run(open, "BEGIN");
+      LocalNodes.run(open, "INSERT INTO loaded VALUES (0)");
+      assertFalse(tryReshard(4));
+      LocalNodes.run(open, "COMMIT");
+    }
+
+    AtomicBoolean done = new AtomicBoolean();
+    String insert = "INSERT INTO loaded VALUES (1), (2), (3)";
+    List<CompletableFuture<Long>> writers =
+        Stream.of(nodes.leader(), follower)
+            .flatMap(node ->
+                Stream.of(
+                    repeat(node, done, "COPY loaded FROM '" + file + "' (FORMAT csv)"),
+                    repeat(node, done, "BEGIN", insert, insert, "COMMIT")))
+            .toList();
+    try {
+      IntStream.of(4, 6).forEach(shards -> waitUntil(() -> tryReshard(shards)));
+    } finally {
+      done.set(true);
+    }
+    long rounds = writers.stream().mapToLong(CompletableFuture::join).sum();
+    assertEquals(1 + 6 * rounds, query("SELECT COUNT(*) FROM loaded"));
+  }
+
+  private boolean tryReshard(int shards) {
+    try {
+      nodes.hosting(nodes.leader()).engines().reshard(shards, "a test", OpenTransactions.SPARE);
+      return true;
+    } catch (DatabaseException e) {
+      assertEquals("55P03", e.code());
+      return false;
+    }
+  }
+
+  /** Runs some statements again and again, without a retry, and counts the rounds. */
+  private CompletableFuture<Long> repeat(int node, AtomicBoolean done, String... statements) {
+    return ShardedCluster.inThread(() -> {
+      try (Session session = nodes.database(node).connect("me")) {
+        long rounds = 0;
+        for (; !done.get(); rounds++) {
+          Stream.of(statements).forEach(sql -> LocalNodes.run(session, sql));
+        }
+        return rounds;
+      }
+    });
   }
 
   private long query(String sql) {

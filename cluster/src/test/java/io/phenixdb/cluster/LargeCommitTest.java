@@ -3,11 +3,13 @@ package io.phenixdb.cluster;
 import static io.phenixdb.cluster.LocalNodes.run;
 import static io.phenixdb.cluster.ShardedCluster.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.OpenTransactions;
 import io.phenixdb.storage.engine.ReplicaEngines;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.log.LogReader;
 import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.runtime.file.LocalDisk;
@@ -153,7 +155,10 @@ class LargeCommitTest extends ShardedClusterFixture {
     ReplicaEngines engines = nodes.hosting(cluster.leadingNone(1)).engines();
     LocalNodes.waitUntil(() -> !engines.mayHaveLongTransactions(1));
     try (Session session = cluster.connect(0, "BEGIN", deposit("spared", 1))) {
-      assertFalse(engines.pause(1));
+      assertEquals(
+          "55P03",
+          assertThrows(DatabaseException.class, () -> engines.pause(1, OpenTransactions.SPARE))
+              .code());
       LocalNodes.waitUntil(() -> engines.mayHaveLongTransactions(1));
       run(session, load("spared", 0) + " LIMIT 1000");
       run(session, "ROLLBACK");

@@ -154,10 +154,10 @@ public final class BalancePolicy {
   }
 
   /**
-   * Returns whether a step that would abort a long transaction is to be dropped, and if so holds
-   * the leader of its shard for some seconds. It is not dropped if it was chosen in spite of a
-   * hold, as a repair is, or if the shard has been spared for ten minutes. Following the clients is
-   * never worth a transaction.
+   * Returns whether a step that would abort a transaction is to be dropped, and if so holds the
+   * leader of its shard for some seconds. It is not dropped if it was chosen in spite of a hold, as
+   * a repair is, or if the shard has been spared for ten minutes. Following the clients is never
+   * worth a transaction.
    */
   public boolean spare(Step step, long nowMillis) {
     int shard = step.shard();

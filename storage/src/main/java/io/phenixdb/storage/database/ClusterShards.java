@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.ShardSetting;
+import io.phenixdb.storage.engine.OpenTransactions;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.ShardHosting;
@@ -45,6 +46,13 @@ final class ClusterShards implements ShardControl {
 
   /** Held while the shard map changes. */
   private final Object remapping = new Object();
+
+  /** A change of the layout, with the settings that are committed together with it. */
+  private record Remapping(
+      UnaryOperator<ShardLayout> change,
+      String reason,
+      List<CatalogChange> settings,
+      OpenTransactions open) {}
 
   ClusterShards(StorageDatabase first, ShardHosting hosting) {
     this.first = first;
@@ -146,33 +154,35 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void add(int count) {
-    remapForNodes(map -> map.adding(count), "ADD SHARDS " + count);
+    remapForNodes(map -> map.adding(count), "ADD SHARDS " + count, OpenTransactions.ABORT);
   }
 
   @Override
   public void split(int shard) {
-    remap(layout -> layout.splitting(shard, target()), "SPLIT SHARD " + shard, List.of());
+    remap(layout -> layout.splitting(shard, target()), "SPLIT SHARD " + shard);
   }
 
-  void splitGroup(int group, String reason) {
-    remap(layout -> layout.splittingGroup(group, target()), reason, List.of());
+  void splitGroup(int group, String reason, OpenTransactions open) {
+    remap(new Remapping(layout -> layout.splittingGroup(group, target()), reason, List.of(), open));
   }
 
   /** Only a layout that has a grouping has groups with several shards. */
   void moveShard(int shard, int group, String reason) {
-    remap(layout -> layout.moving(shard, group, requireNonNull(target())), reason, List.of());
+    remap(layout -> layout.moving(shard, group, requireNonNull(target())), reason);
   }
 
   void removeDrained(ShardLayout drained) {
-    remap(layout -> layout.equals(drained) ? layout.withoutDrained() : layout, "", List.of());
+    remap(layout -> layout.equals(drained) ? layout.withoutDrained() : layout, "");
   }
 
   @Override
   public void setGroups(int count) {
     remap(
-        layout -> hasShards() ? layout.spreading(layout.shards(), target(count)) : layout,
-        "SET shard_groups = " + count,
-        List.of(new CatalogChange.SetShardSetting(ShardSetting.SHARD_GROUPS, count)));
+        new Remapping(
+            layout -> hasShards() ? layout.spreading(layout.shards(), target(count)) : layout,
+            "SET shard_groups = " + count,
+            List.of(new CatalogChange.SetShardSetting(ShardSetting.SHARD_GROUPS, count)),
+            OpenTransactions.ABORT));
   }
 
   private ShardLayout.Target target() {
@@ -187,25 +197,33 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void merge(int one, int other) {
-    remapForNodes(map -> map.merging(one, other), "MERGE SHARDS " + one + ", " + other);
+    remapForNodes(
+        map -> map.merging(one, other),
+        "MERGE SHARDS " + one + ", " + other,
+        OpenTransactions.ABORT);
   }
 
   /** Commits a map, and the number of nodes that it was chosen for. */
-  void remapForNodes(UnaryOperator<ShardMap> change, String reason) {
+  void remapForNodes(UnaryOperator<ShardMap> change, String reason, OpenTransactions open) {
     CatalogChange planned =
         new CatalogChange.SetShardSetting(ShardSetting.SHARD_PLANNED_NODES, hosting.votingNodes());
     remap(
-        layout -> layout.spreading(change.apply(layout.shards()), target()),
-        reason,
-        List.of(planned));
+        new Remapping(
+            layout -> layout.spreading(change.apply(layout.shards()), target()),
+            reason,
+            List.of(planned),
+            open));
   }
 
-  private void remap(
-      UnaryOperator<ShardLayout> change, String reason, List<CatalogChange> settings) {
+  private void remap(UnaryOperator<ShardLayout> change, String reason) {
+    remap(new Remapping(change, reason, List.of(), OpenTransactions.ABORT));
+  }
+
+  private void remap(Remapping request) {
     synchronized (remapping) {
       for (int attempt = 1; ; attempt++) {
         try {
-          tryRemap(change, reason, settings);
+          tryRemap(request);
           return;
         } catch (DatabaseException e) {
           if (e.state() != SqlState.SERIALIZATION_FAILURE || attempt == ATTEMPTS) {
@@ -217,33 +235,38 @@ final class ClusterShards implements ShardControl {
   }
 
   /** Creates groups with the current catalog, and commits the map on the old and the new ones. */
-  private void tryRemap(
-      UnaryOperator<ShardLayout> change, String reason, List<CatalogChange> settings) {
+  private void tryRemap(Remapping request) {
     first.checkWritable();
     first.cluster().requireLeader();
     DatabaseState.Published start = set.settledState();
     ShardLayout before = start.catalog().sharding().layout();
-    ShardLayout after = change.apply(before);
+    ShardLayout after = request.change().apply(before);
     if (after.groupCount() > before.groupCount()) {
       hosting.create(before.groupCount() + 1, after.groupCount(), local.seed(start));
     }
-    List<CatalogChange> changes = new ArrayList<>(settings);
+    List<CatalogChange> changes = new ArrayList<>(request.settings());
     if (!after.equals(before)) {
-      changes.addFirst(new CatalogChange.SetShardMap(after, reason));
+      changes.addFirst(new CatalogChange.SetShardMap(after, request.reason()));
     }
+    boolean waitsForWriters = request.open() == OpenTransactions.SPARE && !after.equals(before);
+    Runnable commit = () -> commit(changes, start, waitsForWriters);
     if (after.groupCount() == 0) {
-      commit(changes, start);
+      commit.run();
     } else {
-      set.coordinated(() -> commit(changes, start));
+      set.coordinated(commit);
     }
   }
 
-  private void commit(List<CatalogChange> changes, DatabaseState.Published start) {
+  private void commit(
+      List<CatalogChange> changes, DatabaseState.Published start, boolean waitsForWriters) {
     try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
       if (transaction.catalog().version() != start.catalog().version()) {
         throw new DatabaseException(
             SqlState.SERIALIZATION_FAILURE,
             "the catalog was changed while the shards were created; run the statement again");
+      }
+      if (waitsForWriters) {
+        ShardedWriters.lockOut(transaction);
       }
       changes.forEach(transaction::change);
       transaction.commit();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.database.backup.BackupRestore;
+import io.phenixdb.storage.engine.OpenTransactions;
 import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.report.ShardDemand;
@@ -67,8 +68,8 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public void splitGroup(int group, String reason) {
-    shards.splitGroup(group, reason);
+  public void splitGroup(int group, String reason, OpenTransactions transactions) {
+    shards.splitGroup(group, reason, transactions);
   }
 
   @Override
@@ -77,13 +78,13 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public void regroup(String reason) {
-    shards.remapForNodes(UnaryOperator.identity(), reason);
+  public void regroup(String reason, OpenTransactions transactions) {
+    shards.remapForNodes(UnaryOperator.identity(), reason, transactions);
   }
 
   @Override
-  public void reshard(int count, String reason) {
-    shards.remapForNodes(map -> map.resharding(count), reason);
+  public void reshard(int count, String reason, OpenTransactions transactions) {
+    shards.remapForNodes(map -> map.resharding(count), reason, transactions);
   }
 
   private Catalog newestCatalog() {
@@ -166,8 +167,15 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public boolean pause(int group) {
-    return first.allNodesHave(DEMAND_REVISION) && shards.set().node().pause(group);
+  public void pause(int group, OpenTransactions transactions) {
+    boolean insists = transactions == OpenTransactions.ABORT;
+    if (first.allNodesHave(DEMAND_REVISION)
+        && !shards.set().node().pause(group, insists)
+        && !insists) {
+      throw new DatabaseException(
+          SqlState.LOCK_NOT_AVAILABLE,
+          "the leader of group " + group + " cannot move now: its open transactions do not end");
+    }
   }
 
   @Override

@@ -22,7 +22,7 @@ public interface ReplicaEngines {
   Sharding sharding();
 
   /** Gives half of a group to a new one, with a reason for the rows that move. */
-  void splitGroup(int group, String reason);
+  void splitGroup(int group, String reason, OpenTransactions open);
 
   /**
    * Moves a shard that shares its group to another group, which may be the first without shards.
@@ -30,12 +30,12 @@ public interface ReplicaEngines {
   void moveShard(int shard, int group, String reason);
 
   /** Spreads the shards over as many groups as the nodes need. */
-  void regroup(String reason);
+  void regroup(String reason, OpenTransactions open);
 
   /**
    * Gives all shards equal parts of the hash ring, adds shards up to a number, and regroups them.
    */
-  void reshard(int count, String reason);
+  void reshard(int count, String reason, OpenTransactions open);
 
   /** Whether the newest catalog on this node names a group, so that it may hold rows. */
   boolean isCommitted(int shard);
@@ -65,10 +65,10 @@ public interface ReplicaEngines {
   boolean mayHaveLongTransactions(int group);
 
   /**
-   * Has the leader of a group admit no transactions for a moment, so that it can hand over without
-   * aborting any. Returns false, and admits them again, if the open ones do not end soon.
+   * Has the leader of a group admit no transactions for a moment and lets the short ones end, so
+   * that it can hand over.
    */
-  boolean pause(int group);
+  void pause(int group, OpenTransactions open);
 
   /** The demand of the nodes that answer soon, by node and group. */
   Map<String, Map<Integer, ShardDemand>> demand();

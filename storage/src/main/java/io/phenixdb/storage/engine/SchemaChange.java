@@ -87,6 +87,9 @@ public interface SchemaChange {
     return true;
   }
 
+  /** Has the change lock the writers of a table out, although it does not alter the table. */
+  default void addWritersOf(long tableId) {}
+
   /** Ends one action of a statement. The next ones share its lock where they can. */
   default void endAction() {}
 

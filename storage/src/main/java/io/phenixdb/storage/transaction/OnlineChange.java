@@ -160,6 +160,11 @@ final class OnlineChange implements SchemaChange {
   }
 
   @Override
+  public void addWritersOf(long tableId) {
+    locks.addWritersOf(tableId);
+  }
+
+  @Override
   public void lock() {
     locks.take();
   }

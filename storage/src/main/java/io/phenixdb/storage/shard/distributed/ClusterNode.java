@@ -406,8 +406,9 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   }
 
   /** As {@link OpenBranches#pause}, at the leader of a shard. */
-  public boolean pause(int shard) {
-    return Boolean.TRUE.equals(peers.askLeaderBriefly(shard, leader -> leader.pause(shard)));
+  public boolean pause(int shard, boolean insists) {
+    return Boolean.TRUE.equals(
+        peers.askLeaderBriefly(shard, leader -> leader.pause(shard, insists)));
   }
 
   /** Counts a statement that a driver has sent to this node because of its key. */

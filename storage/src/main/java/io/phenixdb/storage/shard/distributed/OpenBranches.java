@@ -39,14 +39,18 @@ final class OpenBranches {
     return sinceNanos.values().stream().anyMatch(since -> now - since > LONG_NANOS);
   }
 
-  /** Begins a pause, and returns whether all branches have ended. If not, there is no pause. */
-  boolean pause() {
-    if (hasLong()) {
+  /**
+   * Begins a pause, and returns whether all branches have ended in time.
+   *
+   * @param insists whether the pause takes place although some remain, so that the others can end
+   */
+  boolean pause(boolean insists) {
+    if (!insists && hasLong()) {
       return false;
     }
     pausedUntilNanos = System.nanoTime() + PAUSE_NANOS;
     boolean drained = ClusterNode.poll(sinceNanos::isEmpty, DRAIN_MILLIS);
-    if (!drained) {
+    if (!drained && !insists) {
       pausedUntilNanos = System.nanoTime();
     }
     return drained;

@@ -115,7 +115,7 @@ interface PeerService {
 
   /** As {@link OpenBranches#pause}. Only from revision 6 on. */
   @MethodId(2711)
-  boolean pause(int shard);
+  boolean pause(int shard, boolean insists);
 
   /** The node's demand for each group. Only from revision 6 on. */
   @MethodId(2712)
@@ -129,8 +129,8 @@ interface PeerService {
     }
 
     @Override
-    public boolean pause(int shard) {
-      return participant(shard).branches().pause();
+    public boolean pause(int shard, boolean insists) {
+      return participant(shard).branches().pause(insists);
     }
 
     @Override
