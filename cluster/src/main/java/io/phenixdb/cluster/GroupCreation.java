@@ -56,7 +56,8 @@ final class GroupCreation {
     }
   }
 
-  void create(int firstShard, int lastShard, byte[] seed) {
+  /** As {@link io.phenixdb.storage.engine.ShardHosting#create}. */
+  void create(int firstShard, int lastShard, byte[] seed, Runnable current) {
     requireCurrentReleases();
     long generation = nextGeneration();
     Map<Integer, List<Node>> placed = place(firstShard, lastShard);
@@ -73,9 +74,9 @@ final class GroupCreation {
     });
     waits.forEach(Runnable::run);
     placed.forEach((shard, voters) ->
-        spreadLeader(shard, awaitLeader(shard, generation), voters.getFirst().id()));
+        spreadLeader(shard, awaitLeader(shard, generation, current), voters.getFirst().id()));
     directory.survey();
-    placed.keySet().forEach(shard -> awaitLeader(shard, generation));
+    placed.keySet().forEach(shard -> awaitLeader(shard, generation, current));
   }
 
   private void requireCurrentReleases() {
@@ -85,7 +86,7 @@ final class GroupCreation {
     }
   }
 
-  /** A node that is down, or is closing a replica, copies its replicas afterwards. */
+  /** A node that is down or shutting down copies its replicas afterwards. */
   private void awaitUnlessDown(String node, CompletableFuture<NodeReport> reply) {
     try {
       directory.await(node, reply, alive);
@@ -120,7 +121,7 @@ final class GroupCreation {
     return placed;
   }
 
-  private String awaitLeader(int shard, long generation) {
+  private String awaitLeader(int shard, long generation, Runnable current) {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() - end < 0) {
       if (directory.group(shard) instanceof GroupState group
@@ -129,6 +130,7 @@ final class GroupCreation {
         return group.node();
       }
       alive.run();
+      current.run();
       directory.refresh();
       LockSupport.parkNanos(PAUSE_NANOS);
     }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Iterator;
@@ -58,8 +59,7 @@ final class HostedReplicas {
   private synchronized void stopUnused() {
     for (Iterator<ReplicaKeeper> all = keepers.values().iterator(); all.hasNext(); ) {
       ReplicaKeeper keeper = all.next();
-      if (keeper.isUnused()) {
-        keeper.stop();
+      if (keeper.stopIfUnused()) {
         keeper.awaitStop();
         all.remove();
       }
@@ -77,8 +77,16 @@ final class HostedReplicas {
       keepers.put(shard, keeper);
       keeper.start();
     }
-    keeper.want();
+    var _ = keeper.want();
     return keeper;
+  }
+
+  /** Founds a replica, with a new keeper if that of a removed group stops just now. */
+  void create(ShardRequest.Create request) throws IOException {
+    boolean created = false;
+    while (!created) {
+      created = keeper(request.shard()).tryCreate(request);
+    }
   }
 
   private void requireOpen() {

@@ -201,8 +201,8 @@ final class RaftShards implements ShardHosting {
   }
 
   @Override
-  public void create(int firstShard, int lastShard, byte[] seed) {
-    parts().creation().create(firstShard, lastShard, seed);
+  public void create(int firstShard, int lastShard, byte[] seed, Runnable current) {
+    parts().creation().create(firstShard, lastShard, seed, current);
   }
 
   @Override

@@ -46,7 +46,7 @@ final class ReplicaKeeper {
   private final Recovery.Past past = new Recovery.Past();
   private final Thread thread;
 
-  /** Guards {@code interruptible}: an interrupt would close the files of an open engine. */
+  /** Guards stopping: an interrupt would close the files of an open engine. */
   private final Object interrupts = new Object();
 
   private boolean interruptible;
@@ -86,13 +86,22 @@ final class ReplicaKeeper {
     return problem instanceof DatabaseException why ? why.getMessage() : null;
   }
 
-  /** Whether it has deleted the replica of a removed group, and was not wanted since. */
-  boolean isUnused() {
-    return removed;
+  /** Stops if it has deleted the replica of a removed group, and was not wanted since. */
+  boolean stopIfUnused() {
+    synchronized (interrupts) {
+      if (removed) {
+        stop();
+      }
+      return closed;
+    }
   }
 
-  void want() {
-    removed = false;
+  /** Returns false if it has stopped already. */
+  boolean want() {
+    synchronized (interrupts) {
+      removed = false;
+      return !closed;
+    }
   }
 
   private void run() {
@@ -285,9 +294,14 @@ final class ReplicaKeeper {
     host.first().changes().touch();
   }
 
-  /** Replaces the replica of an earlier generation, if there is one, by a founding one. */
-  synchronized void create(ShardRequest.Create request) throws IOException {
-    requireOpen();
+  /**
+   * Replaces the replica of an earlier generation, if there is one, by a founding one. Returns
+   * false if the keeper has stopped, as it may when it has just deleted that replica.
+   */
+  synchronized boolean tryCreate(ShardRequest.Create request) throws IOException {
+    if (!want()) {
+      return false;
+    }
     if (host.engines().isCommitted(shard)
         || (stored() instanceof Membership own
             && ShardHost.generation(own) >= request.generation())) {
@@ -299,6 +313,7 @@ final class ReplicaKeeper {
     host.engines().create(shard, request.seed());
     host.found(shard, request.generation(), request.voters());
     open(new RaftLog(Objects.requireNonNull(stored()), past));
+    return true;
   }
 
   private void delete() throws IOException {

@@ -79,7 +79,7 @@ final class ShardService {
       case ShardRequest.Poll _ -> {}
       case ShardRequest.Announce(String node) ->
           host.directory().tell(node, new ShardRequest.Poll(false));
-      case ShardRequest.Create create -> replicas.keeper(create.shard()).create(create);
+      case ShardRequest.Create create -> replicas.create(create);
       case ShardRequest.Confirm(int shard) -> confirm(shard);
       case ShardRequest.Change change -> change(change);
       case ShardRequest.Transfer(int shard, String to) -> transfer(shard, to);

@@ -111,6 +111,34 @@ class ClusterReshardingTest {
     assertEquals(1 + 6 * rounds, query("SELECT COUNT(*) FROM loaded"));
   }
 
+  @Test
+  void aStatementThatNewMapsHaveAbortedTwiceIsNotAbortedAgain() {
+    nodes.write("ALTER DATABASE SET shard_balancing = off");
+    nodes.write("CREATE TABLE loaded (n INT) DISTRIBUTED BY (n)");
+    nodes.write("CREATE SEQUENCE run");
+    try (Session gate = nodes.database(nodes.leader()).connect("me")) {
+      LocalNodes.run(gate, "SELECT COUNT(pg_advisory_lock(n)) FROM generate_series(1, 3) g (n)");
+      CompletableFuture<Long> insert =
+          ShardedCluster.inThread(() ->
+              query(
+                  "INSERT INTO loaded SELECT 1 WHERE pg_advisory_xact_lock(nextval('run')) IS NOT NULL"));
+      for (int run = 1; run <= 3; run++) {
+        String waits = "SELECT COUNT(*) FROM pg_locks WHERE NOT granted AND objid = " + run;
+        waitUntil(() -> insert.isDone() || query(waits) == 1);
+        String change = "ALTER DATABASE SET shard_groups = " + (1 + run % 2);
+        if (run < 3) {
+          nodes.write(change);
+        } else {
+          assertEquals("55000", assertThrows(DatabaseException.class, () -> query(change)).code());
+        }
+        LocalNodes.run(gate, "SELECT pg_advisory_unlock(" + run + ")");
+      }
+      assertEquals(1, insert.join());
+    }
+    assertEquals(4, query("SELECT nextval('run')"));
+    nodes.write("ALTER DATABASE SET shard_groups = 2");
+  }
+
   private boolean tryReshard(int shards) {
     try {
       nodes.hosting(nodes.leader()).engines().reshard(shards, "a test", OpenTransactions.SPARE);

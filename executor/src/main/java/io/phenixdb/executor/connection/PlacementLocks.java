@@ -20,16 +20,18 @@ final class PlacementLocks {
    * Locks the placement of the tables that the rebalancer may work on, waiting for its current
    * step.
    *
+   * @param keepsMap whether the shard map must stay too. A change of it needs the placement of all
+   *     tables, so that of the first one is enough.
    * @return whether it locked any; the snapshot may then be older than that step
    */
-  static boolean take(Transaction transaction, PlannedStatement statement) {
+  static boolean take(Transaction transaction, PlannedStatement statement, boolean keepsMap) {
     Catalog catalog = transaction.catalog();
     if (!catalog.sharding().hasShards() || onlyAppends(statement, catalog)) {
       return false;
     }
     boolean locked = false;
     for (Distribution distribution : catalog.sharding().distributions()) {
-      if ((distribution.moving() != null || isRetrained(distribution))
+      if ((distribution.moving() != null || isRetrained(distribution) || (keepsMap && !locked))
           && catalog.table(distribution.tableId()) instanceof TableDefinition table) {
         locked |= transaction.claim(table, Transaction.PLACEMENT, LockStrength.SHARED, true);
       }

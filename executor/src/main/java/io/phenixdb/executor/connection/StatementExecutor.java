@@ -414,7 +414,8 @@ final class StatementExecutor {
   /** Takes locks before the statement reads anything, so that it need not run again for them. */
   private void lockAhead(PreparedPlan plan, StatementUnit unit) {
     try {
-      boolean moved = PlacementLocks.take(unit.transaction(), plan.planned());
+      boolean moved =
+          PlacementLocks.take(unit.transaction(), plan.planned(), runs > RUNS_DURING_MOVES);
       if (lockTarget(plan, unit.transaction()) || moved) {
         transactions.renewSnapshot(unit.transaction());
       }

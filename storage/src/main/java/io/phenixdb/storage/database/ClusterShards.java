@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardMap;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ final class ClusterShards implements ShardControl {
   /** How often a change of the shard map is tried while others change the catalog. */
   private static final int ATTEMPTS = 10;
 
+  private static final Consumer<Transaction> NO_LOCKS = _ -> {};
+  private static final Consumer<Transaction> OF_STATEMENT = ShardedWriters::awaitRepeated;
+
   private final StorageDatabase first;
   private final ShardHosting hosting;
   private final LocalReplicas local;
@@ -47,12 +52,12 @@ final class ClusterShards implements ShardControl {
   /** Held while the shard map changes. */
   private final Object remapping = new Object();
 
-  /** A change of the layout, with the settings that are committed together with it. */
+  /** A change of the layout, with the settings that are committed with it and its locks. */
   private record Remapping(
       UnaryOperator<ShardLayout> change,
       String reason,
       List<CatalogChange> settings,
-      OpenTransactions open) {}
+      Consumer<Transaction> locking) {}
 
   ClusterShards(StorageDatabase first, ShardHosting hosting) {
     this.first = first;
@@ -154,7 +159,7 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void add(int count) {
-    remapForNodes(map -> map.adding(count), "ADD SHARDS " + count, OpenTransactions.ABORT);
+    remapForNodes(map -> map.adding(count), "ADD SHARDS " + count, OF_STATEMENT);
   }
 
   @Override
@@ -162,8 +167,15 @@ final class ClusterShards implements ShardControl {
     remap(layout -> layout.splitting(shard, target()), "SPLIT SHARD " + shard);
   }
 
-  void splitGroup(int group, String reason, OpenTransactions open) {
-    remap(new Remapping(layout -> layout.splittingGroup(group, target()), reason, List.of(), open));
+  /** The locks that a step of the balancer takes. */
+  static Consumer<Transaction> locking(OpenTransactions open) {
+    return open == OpenTransactions.SPARE ? ShardedWriters::lockOut : NO_LOCKS;
+  }
+
+  void splitGroup(int group, String reason, Consumer<Transaction> locking) {
+    remap(
+        new Remapping(
+            layout -> layout.splittingGroup(group, target()), reason, List.of(), locking));
   }
 
   /** Only a layout that has a grouping has groups with several shards. */
@@ -172,7 +184,12 @@ final class ClusterShards implements ShardControl {
   }
 
   void removeDrained(ShardLayout drained) {
-    remap(layout -> layout.equals(drained) ? layout.withoutDrained() : layout, "");
+    remap(
+        new Remapping(
+            layout -> layout.equals(drained) ? layout.withoutDrained() : layout,
+            "",
+            List.of(),
+            NO_LOCKS));
   }
 
   @Override
@@ -182,7 +199,7 @@ final class ClusterShards implements ShardControl {
             layout -> hasShards() ? layout.spreading(layout.shards(), target(count)) : layout,
             "SET shard_groups = " + count,
             List.of(new CatalogChange.SetShardSetting(ShardSetting.SHARD_GROUPS, count)),
-            OpenTransactions.ABORT));
+            OF_STATEMENT));
   }
 
   private ShardLayout.Target target() {
@@ -198,13 +215,11 @@ final class ClusterShards implements ShardControl {
   @Override
   public void merge(int one, int other) {
     remapForNodes(
-        map -> map.merging(one, other),
-        "MERGE SHARDS " + one + ", " + other,
-        OpenTransactions.ABORT);
+        map -> map.merging(one, other), "MERGE SHARDS " + one + ", " + other, OF_STATEMENT);
   }
 
   /** Commits a map, and the number of nodes that it was chosen for. */
-  void remapForNodes(UnaryOperator<ShardMap> change, String reason, OpenTransactions open) {
+  void remapForNodes(UnaryOperator<ShardMap> change, String reason, Consumer<Transaction> locking) {
     CatalogChange planned =
         new CatalogChange.SetShardSetting(ShardSetting.SHARD_PLANNED_NODES, hosting.votingNodes());
     remap(
@@ -212,11 +227,11 @@ final class ClusterShards implements ShardControl {
             layout -> layout.spreading(change.apply(layout.shards()), target()),
             reason,
             List.of(planned),
-            open));
+            locking));
   }
 
   private void remap(UnaryOperator<ShardLayout> change, String reason) {
-    remap(new Remapping(change, reason, List.of(), OpenTransactions.ABORT));
+    remap(new Remapping(change, reason, List.of(), OF_STATEMENT));
   }
 
   private void remap(Remapping request) {
@@ -242,14 +257,18 @@ final class ClusterShards implements ShardControl {
     ShardLayout before = start.catalog().sharding().layout();
     ShardLayout after = request.change().apply(before);
     if (after.groupCount() > before.groupCount()) {
-      hosting.create(before.groupCount() + 1, after.groupCount(), local.seed(start));
+      hosting.create(
+          before.groupCount() + 1,
+          after.groupCount(),
+          local.seed(start),
+          () -> requireCurrent(first.catalog(), start));
     }
     List<CatalogChange> changes = new ArrayList<>(request.settings());
     if (!after.equals(before)) {
       changes.addFirst(new CatalogChange.SetShardMap(after, request.reason()));
     }
-    boolean waitsForWriters = request.open() == OpenTransactions.SPARE && !after.equals(before);
-    Runnable commit = () -> commit(changes, start, waitsForWriters);
+    Runnable commit =
+        () -> commit(changes, start, after.equals(before) ? NO_LOCKS : request.locking());
     if (after.groupCount() == 0) {
       commit.run();
     } else {
@@ -258,18 +277,20 @@ final class ClusterShards implements ShardControl {
   }
 
   private void commit(
-      List<CatalogChange> changes, DatabaseState.Published start, boolean waitsForWriters) {
+      List<CatalogChange> changes, DatabaseState.Published start, Consumer<Transaction> locking) {
     try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
-      if (transaction.catalog().version() != start.catalog().version()) {
-        throw new DatabaseException(
-            SqlState.SERIALIZATION_FAILURE,
-            "the catalog was changed while the shards were created; run the statement again");
-      }
-      if (waitsForWriters) {
-        ShardedWriters.lockOut(transaction);
-      }
+      requireCurrent(transaction.catalog(), start);
+      locking.accept(transaction);
       changes.forEach(transaction::change);
       transaction.commit();
+    }
+  }
+
+  private static void requireCurrent(Catalog newest, DatabaseState.Published start) {
+    if (newest.version() != start.catalog().version()) {
+      throw new DatabaseException(
+          SqlState.SERIALIZATION_FAILURE,
+          "the catalog was changed while the shards were created; run the statement again");
     }
   }
 

@@ -69,7 +69,7 @@ final class LocalReplicas implements ReplicaEngines {
 
   @Override
   public void splitGroup(int group, String reason, OpenTransactions transactions) {
-    shards.splitGroup(group, reason, transactions);
+    shards.splitGroup(group, reason, ClusterShards.locking(transactions));
   }
 
   @Override
@@ -79,12 +79,12 @@ final class LocalReplicas implements ReplicaEngines {
 
   @Override
   public void regroup(String reason, OpenTransactions transactions) {
-    shards.remapForNodes(UnaryOperator.identity(), reason, transactions);
+    shards.remapForNodes(UnaryOperator.identity(), reason, ClusterShards.locking(transactions));
   }
 
   @Override
   public void reshard(int count, String reason, OpenTransactions transactions) {
-    shards.remapForNodes(map -> map.resharding(count), reason, transactions);
+    shards.remapForNodes(map -> map.resharding(count), reason, ClusterShards.locking(transactions));
   }
 
   private Catalog newestCatalog() {

@@ -15,9 +15,11 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
    * Called on the leader of shard 0.
    *
    * @param seed for {@link ReplicaEngines#create}
+   * @param current throws once the catalog is newer than the seed, because the nodes then delete
+   *     the groups
    * @throws io.phenixdb.storage.error.DatabaseException 55000 if a group gets no leader
    */
-  void create(int firstShard, int lastShard, byte[] seed);
+  void create(int firstShard, int lastShard, byte[] seed, Runnable current);
 
   /** The number of nodes that can be voters of shards. */
   int votingNodes();
