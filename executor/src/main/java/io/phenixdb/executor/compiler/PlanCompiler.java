@@ -32,8 +32,10 @@ import io.phenixdb.executor.operator.graph.PathExpandOperator;
 import io.phenixdb.executor.operator.graph.PathProgram;
 import io.phenixdb.executor.operator.graph.PatternCountOperator;
 import io.phenixdb.executor.operator.graph.PatternMatchOperator;
+import io.phenixdb.executor.operator.index.GroupRanges;
 import io.phenixdb.executor.operator.index.IndexScanOperator;
 import io.phenixdb.executor.operator.index.OrderedScanOperator;
+import io.phenixdb.executor.operator.index.SkipScanOperator;
 import io.phenixdb.executor.operator.join.AsofFilter;
 import io.phenixdb.executor.operator.join.AsofJoinOperator;
 import io.phenixdb.executor.operator.join.HashJoinOperator;
@@ -65,6 +67,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PathAutomaton;
@@ -284,6 +287,10 @@ public final class PlanCompiler implements PlanRunner {
               join,
               input(join, read.below(join)),
               expressions.compileAll(join.keyValues()),
+              join.range() instanceof IndexAccess range
+                  ? new GroupRanges(
+                      join.table(), range, join.keyValues().size(), expressions::compile)
+                  : null,
               expressions.compileOptional(join.condition()));
       case PhysicalPlan.VectorSearch search ->
           new VectorSearchOperator(
@@ -356,6 +363,7 @@ public final class PlanCompiler implements PlanRunner {
               join.before(),
               join.orEqual(),
               AsofFilter.of(join.condition(), expressions::compile),
+              types(join.left()),
               types(join.right()));
       case PhysicalPlan.NestedLoopJoin join ->
           new HashJoinOperator(
@@ -512,6 +520,9 @@ public final class PlanCompiler implements PlanRunner {
 
     PhysicalPlan.SegmentScan scan = plan.order() == null ? plan.scan() : plan.scan().withRowIds();
     IndexScanOperator rows = new IndexScanOperator(plan, scan(scan, plan), expressions::compile);
+    if (plan.skip() != null) {
+      return new SkipScanOperator(plan, rows, expressions::compile);
+    }
     return plan.order() == null ? rows : new OrderedScanOperator(plan, rows, expressions::compile);
   }
 

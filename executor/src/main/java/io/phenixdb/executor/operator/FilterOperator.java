@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.read.TopBound;
 import org.jspecify.annotations.Nullable;
 
 /** Returns the rows for which a condition is true; columns are gathered lazily. */
@@ -34,6 +35,11 @@ public record FilterOperator(Operator input, Evaluator condition) implements Ope
   /** Whether a condition reads no row and is not true, so that the input need not be opened. */
   public static boolean rejectsAll(Evaluator condition, ExecutionContext context) {
     return condition.constant() && !(condition.value(context) instanceof Long truth && truth != 0);
+  }
+
+  @Override
+  public Operator reaching(int column, TopBound bound) {
+    return new FilterOperator(input.reaching(column, bound), condition);
   }
 
   @Override

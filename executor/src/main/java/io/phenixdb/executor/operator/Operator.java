@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.read.TopBound;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled operator. Immutable and thread-safe: opened any number of times, even at once. */
@@ -35,6 +36,16 @@ public interface Operator {
    * @param column an output column whose layout is LONG
    */
   default Operator within(int column, JoinFilter filter) {
+    return this;
+  }
+
+  /**
+   * An operator for a sort with a limit. It may return its rows in another order, and leave out
+   * those that do not reach a bound.
+   *
+   * @param column an output column whose layout is LONG
+   */
+  default Operator reaching(int column, TopBound bound) {
     return this;
   }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.read.TopBound;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,11 @@ public record ProfiledOperator(
     profile.addParts(morsels.count());
     profile.addNanos(System.nanoTime() - start);
     return Morsels.through(morsels, this::measured);
+  }
+
+  @Override
+  public Operator reaching(int column, TopBound bound) {
+    return new ProfiledOperator(plan, operator.reaching(column, bound), narrowing);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.engine.read.TopBound;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,13 @@ public record ProjectOperator(
   public @Nullable Morsels split(ExecutionContext context, int most) {
     Morsels rows = input.split(context, most);
     return rows == null ? null : Morsels.through(rows, this::project);
+  }
+
+  @Override
+  public Operator reaching(int column, TopBound bound) {
+    return expressions.get(column) instanceof ColumnEvaluator read
+        ? new ProjectOperator(input.reaching(read.index(), bound), expressions, keepsMask)
+        : this;
   }
 
   @Override

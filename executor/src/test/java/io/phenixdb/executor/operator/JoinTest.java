@@ -229,6 +229,7 @@ class JoinTest {
             0,
             null,
             List.of(key),
+            null,
             List.of(0, 1),
             Plans.ALL_TIERS,
             kind,

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.advisor;
 
 import io.phenixdb.planner.plan.physical.Effects;
-import io.phenixdb.planner.plan.physical.IndexOrder;
+import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
@@ -108,13 +108,15 @@ public record Footprint(
   private static Stream<String> indexes(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.IndexScan scan ->
-          Stream.concat(
-                  scan.alternatives().stream().flatMap(List::stream),
-                  Stream.ofNullable(scan.order()).map(IndexOrder::access))
+          Stream.concat(scan.alternatives().stream().flatMap(List::stream), scan.walked())
               .map(access -> access.index().description());
       case PhysicalPlan.KeyLookup lookup ->
           indexOrKey(lookup.index(), lookup.table(), lookup.key());
-      case PhysicalPlan.KeyLookupJoin join -> indexOrKey(join.index(), join.table(), join.key());
+      case PhysicalPlan.KeyLookupJoin join ->
+          indexOrKey(
+              join.range() instanceof IndexAccess range ? range.index() : join.index(),
+              join.table(),
+              join.key());
       case PhysicalPlan.VectorSearch search ->
           Stream.concat(
               Stream.ofNullable(search.index()).map(index -> described(index.name().name())),

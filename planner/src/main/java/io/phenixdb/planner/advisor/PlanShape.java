@@ -30,7 +30,7 @@ public final class PlanShape {
       case PhysicalPlan.HashJoin join -> join.kind().name();
       case PhysicalPlan.KeyLookupJoin join ->
           join.index() instanceof LookupIndex index ? index.description() : "";
-      case PhysicalPlan.IndexScan scan -> scan.order() != null;
+      case PhysicalPlan.IndexScan scan -> scan.walked().findAny().isPresent();
       // The executor chooses the algorithm by the order of magnitude of the groups.
       case PhysicalPlan.Aggregate aggregate ->
           Math.getExponent(Math.max(FEW_GROUPS, aggregate.notes().estimatedRows())) / 2;

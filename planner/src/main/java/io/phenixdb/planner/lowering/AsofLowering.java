@@ -6,9 +6,11 @@ import io.phenixdb.planner.plan.physical.AsofCondition;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.AsofJoin;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -33,8 +35,32 @@ final class AsofLowering {
     this.leftWidth = join.getLeft().getRowType().getFieldCount();
   }
 
-  static PhysicalPlan lower(RelLowering lowering, AsofJoin join) {
+  /** The cheapest plan; {@code names} gives that of a working table. */
+  static PhysicalPlan lower(RelLowering lowering, AsofJoin join, Supplier<String> names) {
+    AsofLowering asof = new AsofLowering(lowering, join);
+    AsofLookups lookups = new AsofLookups(lowering, join, asof.limits());
+    return Rule.ASOF_LOOKUP.attempt(() -> lookups.lower(names)) instanceof PhysicalPlan plan
+        ? plan
+        : asof.lower();
+  }
+
+  /** The plan that reads both sides whole. */
+  static PhysicalPlan whole(RelLowering lowering, AsofJoin join) {
     return new AsofLowering(lowering, join).lower();
+  }
+
+  private RexCall match() {
+    return (RexCall) join.getMatchCondition();
+  }
+
+  /** Which operand of the match condition is the moment of the right side. */
+  private int rightPlace() {
+    return readsRight(match().getOperands().get(0)) ? 0 : 1;
+  }
+
+  private AsofLimits limits() {
+    return new AsofLimits(
+        leftWidth, match().getOperands().get(rightPlace()), !bound(match(), rightPlace()).above());
   }
 
   private PhysicalPlan lower() {
@@ -43,10 +69,7 @@ final class AsofLowering {
     for (int i = 0; i < keys.left().size(); i++) {
       pairs.add(pair(keys.left().get(i), keys.right().get(i)));
     }
-    RexCall match = (RexCall) join.getMatchCondition();
-    int rightPlace = readsRight(match.getOperands().get(0)) ? 0 : 1;
-    AsofCondition.Bound moments = bound(match, rightPlace);
-    boolean before = !moments.above();
+    AsofCondition.Bound moments = bound(match(), rightPlace());
     return new PhysicalPlan.AsofJoin(
         lowering.lower(join.getLeft()),
         lowering.lower(join.getRight()),
@@ -56,10 +79,9 @@ final class AsofLowering {
         keys.nullSafe(),
         moments.left(),
         moments.right(),
-        before,
+        !moments.above(),
         moments.orEqual(),
-        condition(
-            keys.rest(), new AsofLimits(leftWidth, match.getOperands().get(rightPlace), before)),
+        condition(keys.rest(), limits()),
         lowering.columns(join.getRowType()),
         lowering.notes(join));
   }

@@ -1,9 +1,13 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.logical.convention.PhysicalPlans;
+import io.phenixdb.planner.optimizer.adapter.segment.FirstRows;
+import io.phenixdb.planner.optimizer.adapter.segment.SkipScanLowering;
+import io.phenixdb.planner.plan.physical.CallOrder;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.RepeatedParts;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -12,14 +16,43 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexNode;
 
 /** Lowers projections and filters. Confined to one query. */
-record ProjectionLowering(RelLowering lowering) {
+record ProjectionLowering(RelLowering lowering, SkipScanLowering skips) {
 
   PhysicalPlan filter(Filter filter) {
+    PhysicalPlan input = lowering.lower(filter.getInput());
+    Expression condition = lowering.expression(filter.getCondition());
     return new PhysicalPlan.Filter(
-        lowering.lower(filter.getInput()),
-        lowering.expression(filter.getCondition()),
+        withFirstPlaces(input, condition),
+        condition,
         lowering.columns(filter.getRowType()),
         lowering.notes(filter));
+  }
+
+  /** The input of a filter. If that bounds a row number, a window needs only its first rows. */
+  private PhysicalPlan withFirstPlaces(PhysicalPlan input, Expression condition) {
+    if (!(input instanceof PhysicalPlan.Project project
+            && project.input() instanceof PhysicalPlan.Window window)
+        || !project.expressions().stream().allMatch(RepeatedParts::isRepeatable)
+        || CallOrder.isIn(project)
+        || !RepeatedParts.isRepeatable(condition)
+        || CallOrder.isIn(condition)) {
+      return input;
+    }
+    PhysicalPlan rows =
+        skips.narrowed(window.input(), FirstRows.of(window, project.expressions(), condition));
+    return rows.equals(window.input())
+        ? input
+        : new PhysicalPlan.Project(
+            new PhysicalPlan.Window(
+                rows,
+                window.partitionBy(),
+                window.orderBy(),
+                window.calls(),
+                window.columns(),
+                window.notes()),
+            project.expressions(),
+            project.columns(),
+            project.notes());
   }
 
   PhysicalPlan project(Project project) {

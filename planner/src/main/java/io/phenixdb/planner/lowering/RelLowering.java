@@ -10,7 +10,9 @@ import io.phenixdb.planner.logical.scalar.RexLowering;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.rpi.UnusedIndex;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.segment.FirstRows;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.optimizer.adapter.segment.SkipScanLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.SparseSearchLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.adapter.text.TextSearchRel;
@@ -70,6 +72,7 @@ public final class RelLowering implements PlanLowering {
   private final LateralLowering laterals;
   private final BiFunction<RelNode, RelLowering, PhysicalPlan> planning;
   private final ParameterizedJoins joins;
+  private final SkipScanLowering skips;
   private final Function<TableDefinition, Map<Integer, Expression>> generated;
 
   /**
@@ -96,7 +99,8 @@ public final class RelLowering implements PlanLowering {
     this.expressions = new RexLowering(rexBuilder, subqueries);
     this.laterals = new LateralLowering(this);
     this.joins = new ParameterizedJoins(this);
-    this.projections = new ProjectionLowering(this);
+    this.skips = new SkipScanLowering(context);
+    this.projections = new ProjectionLowering(this, skips);
   }
 
   @Override
@@ -180,7 +184,7 @@ public final class RelLowering implements PlanLowering {
       case PhenixRel own -> own.lower(this);
       case Project project -> projections.project(project);
       case Filter filter -> projections.filter(filter);
-      case AsofJoin join -> AsofLowering.lower(this, join);
+      case AsofJoin join -> AsofLowering.lower(this, join, joins::newName);
       case Join join -> joins.lower(join);
       case Aggregate aggregate -> aggregate(aggregate);
       case Sort sort -> sort(sort);
@@ -224,6 +228,7 @@ public final class RelLowering implements PlanLowering {
     if (input == null) {
       input =
           readsNothing(aggregate) ? lowerRows(aggregate.getInput()) : lower(aggregate.getInput());
+      input = skips.narrowed(input, FirstRows.of(groupBy, calls));
     }
     return new PhysicalPlan.Aggregate(
         input, groupBy, groupingSets, calls, columns(aggregate.getRowType()), notes(aggregate));
@@ -269,7 +274,7 @@ public final class RelLowering implements PlanLowering {
     PhysicalPlan narrowed =
         Rule.SPARSE_SEARCH.attempt(
             () -> new SparseSearchLowering(this, sort, wanted).narrowed(all));
-    PhysicalPlan input = narrowed == null ? all : narrowed;
+    PhysicalPlan input = narrowed == null ? skips.narrowed(all, FirstRows.of(wanted)) : narrowed;
     String unused = UnusedIndex.remark(sort, context.catalog());
     PlanNotes notes = unused == null ? notes(sort) : notes(sort, unused);
     return new PhysicalPlan.Sort(input, keys, limit, offset, input.columns(), notes);

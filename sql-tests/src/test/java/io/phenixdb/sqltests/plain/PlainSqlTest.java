@@ -42,6 +42,7 @@ public class PlainSqlTest {
               scenario("buckets", new TimeBuckets()),
               scenario("gaps", GapQuery::run),
               scenario("aggregates", ContinuousAggregates::run),
+              scenario("series", SeriesAccess::run),
               scenario("counters", new Counters()),
               scenario("frames", new WindowFrames()),
               scenario("periods", Periods::run),

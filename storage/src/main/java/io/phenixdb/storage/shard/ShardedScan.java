@@ -49,7 +49,8 @@ final class ShardedScan implements BatchCursor {
         request.tiers(),
         blocks,
         firstRowId,
-        request.runs() instanceof LongPredicate runs ? run -> runs.test(firstRun + run) : null);
+        request.runs() instanceof LongPredicate runs ? run -> runs.test(firstRun + run) : null,
+        request.top());
   }
 
   /**

@@ -10,6 +10,7 @@ import io.phenixdb.storage.engine.read.PartitionedScan;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TopBound;
 import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.heat.ScanFilters;
 import io.phenixdb.storage.table.segment.RowRange;
@@ -18,6 +19,7 @@ import io.phenixdb.storage.table.segment.ZoneMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -37,6 +39,7 @@ public final class TableScan implements BatchCursor {
   private final ScanRequest request;
   private final ScanStatistics statistics;
   private final int[] rangeColumnIds;
+  private final int topColumnId;
   private final ScanFilters filters;
   private boolean counted;
   private int next;
@@ -68,7 +71,9 @@ public final class TableScan implements BatchCursor {
     this.hidden = hidden;
     this.request = request;
     this.statistics = statistics;
-    List<Slice> all = spread(slices(store.contents()), request.maxBlocks());
+    this.topColumnId =
+        request.top() instanceof ScanRequest.Top top ? table.columns().get(top.column()).id() : -1;
+    List<Slice> all = bestFirst(spread(slices(store.contents()), request.maxBlocks()));
     this.slices =
         request.runs() instanceof LongPredicate runs
             ? all.stream().flatMap(slice -> slice.inRuns(runs).stream()).toList()
@@ -79,6 +84,7 @@ public final class TableScan implements BatchCursor {
   private TableScan(TableScan whole, List<Slice> slices, ScanStatistics statistics) {
     this.columns = whole.columns;
     this.rangeColumnIds = whole.rangeColumnIds;
+    this.topColumnId = whole.topColumnId;
     this.filters = whole.filters;
     this.snapshot = whole.snapshot;
     this.hidden = whole.hidden;
@@ -210,6 +216,28 @@ public final class TableScan implements BatchCursor {
     }
   }
 
+  /** For a request of the first rows, the slices in the order of the best values they may have. */
+  private List<Slice> bestFirst(List<Slice> all) {
+    if (!(request.top() instanceof ScanRequest.Top(int _, TopBound bound))) {
+      return all;
+    }
+    List<Slice> sorted = new ArrayList<>(all);
+    if (bound.isDescending()) {
+      // Delta chunks have no zone maps. They come last, and the newest tends to have the largest.
+      int delta =
+          (int) all.stream().filter(each -> each.unit() instanceof ScanUnit.DeltaUnit).count();
+      Collections.reverse(sorted.subList(all.size() - delta, all.size()));
+    }
+    sorted.sort(Comparator.comparingLong(slice -> firstRank(slice.unit(), bound)));
+    return sorted;
+  }
+
+  private long firstRank(ScanUnit unit, TopBound bound) {
+    return unit.zone(topColumnId) instanceof ZoneMap(_, int nullCount, Long min, Long max)
+        ? bound.firstRank(min, max, nullCount > 0)
+        : Long.MIN_VALUE;
+  }
+
   /** At most this many slices, evenly spread. */
   private static List<Slice> spread(List<Slice> slices, int most) {
     if (slices.size() <= most) {
@@ -322,7 +350,8 @@ public final class TableScan implements BatchCursor {
         return true;
       }
     }
-    return false;
+    return request.top() instanceof ScanRequest.Top(int _, TopBound bound)
+        && bound.excludes(firstRank(unit, bound));
   }
 
   private @Nullable ScanUnit wanted(int slice) {

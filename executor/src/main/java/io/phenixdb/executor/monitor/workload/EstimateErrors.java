@@ -80,7 +80,8 @@ final class EstimateErrors {
   private double ratio(PhysicalPlan plan, boolean complete) {
     return switch (plan) {
       case PhysicalPlan.SegmentScan _, PhysicalPlan.KeyLookup _ -> blame(plan, 1, complete);
-      case PhysicalPlan.IndexScan scan -> blame(plan, 1, complete && scan.order() == null);
+      case PhysicalPlan.IndexScan scan ->
+          blame(plan, 1, complete && scan.walked().findAny().isEmpty());
       case PhysicalPlan.HashJoin join -> hashJoin(join, complete);
       case PhysicalPlan.KeyLookupJoin join ->
           join.kind() == JoinKind.INNER

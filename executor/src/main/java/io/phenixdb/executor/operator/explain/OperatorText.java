@@ -13,6 +13,7 @@ import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ShardGather;
+import io.phenixdb.planner.plan.physical.SkipScan;
 import io.phenixdb.planner.plan.physical.Subgraph;
 import io.phenixdb.storage.catalog.IndexPredicate;
 import io.phenixdb.storage.catalog.LookupIndex;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -90,7 +92,10 @@ record OperatorText(String name, String subject, Map<String, String> details) {
                       + " "
                       + table(join.table())
                       + " by "
-                      + key(join.table(), join.key(), join.index()))
+                      + key(
+                          join.table(),
+                          join.key(),
+                          join.range() instanceof IndexAccess range ? range.index() : join.index()))
               .with("key", ExpressionText.list(join.keyValues(), names(join.input())))
               .with(
                   "condition",
@@ -511,9 +516,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
     PhysicalPlan.SegmentScan scan = index.scan();
     IndexOrder order = index.order();
     Set<String> ways = new LinkedHashSet<>();
-    if (order != null) {
-      ways.add(key(scan.table(), -1, order.access().index()));
-    }
+    index.walked().forEach(access -> ways.add(key(scan.table(), -1, access.index())));
     for (List<IndexAccess> union : index.alternatives()) {
       ways.add(
           union.stream()
@@ -523,8 +526,27 @@ record OperatorText(String name, String subject, Map<String, String> details) {
     }
     return of("IndexScan", table(scan.table()) + " by " + String.join(" or ", ways))
         .with("order", order == null ? null : ExpressionText.keys(order.keys(), names(scan)))
+        .with("skip", index.skip() instanceof SkipScan skip ? skip(scan.table(), skip) : null)
         .with("filter", condition(scan.filter(), names(scan)))
         .with("tiers", tiers(scan.tiers()));
+  }
+
+  private static String skip(TableDefinition table, SkipScan skip) {
+    List<String> columns =
+        skip.access().index().columns().stream()
+            .map(column -> PartialIndexKeys.title(table, column))
+            .toList();
+    String rows =
+        skip.ends().isEmpty()
+            ? "any row"
+            : skip.ends().stream()
+                .map(end -> end.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(" and ", "the ", " " + columns.get(skip.width())));
+    return "to "
+        + rows
+        + (skip.width() == 0
+            ? ""
+            : " of each " + String.join(", ", columns.subList(0, skip.width())));
   }
 
   private static String key(TableDefinition table, int key, @Nullable LookupIndex index) {

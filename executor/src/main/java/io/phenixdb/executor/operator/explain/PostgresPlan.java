@@ -1,6 +1,5 @@
 package io.phenixdb.executor.operator.explain;
 
-import io.phenixdb.planner.plan.physical.IndexOrder;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -94,9 +93,7 @@ public record PostgresPlan(PlanDetail detail) {
           ofIndex(
               node,
               index.scan().table(),
-              Stream.concat(
-                      Stream.ofNullable(index.order()).map(IndexOrder::access),
-                      index.alternatives().stream().flatMap(List::stream))
+              Stream.concat(index.walked(), index.alternatives().stream().flatMap(List::stream))
                   .map(access -> access.index().description())
                   .distinct()
                   .collect(Collectors.joining(", ")));

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyRange;
+import java.nio.LongBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,6 +26,16 @@ interface Candidates {
   interface RowIds {
     /** Stores up to {@code most} ids and returns their number; 0 at the end. */
     int next(long[] rowIds, int most);
+
+    /** The ids of an array. */
+    static RowIds of(long[] all) {
+      LongBuffer unread = LongBuffer.wrap(all);
+      return (rowIds, most) -> {
+        int count = Math.min(most, unread.remaining());
+        unread.get(rowIds, 0, count);
+        return count;
+      };
+    }
 
     /** One of some columns for the rows of the last call, if the index has it; else null. */
     default @Nullable CoveredColumn covered(int[] columns) {

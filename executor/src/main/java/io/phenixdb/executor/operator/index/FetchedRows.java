@@ -44,6 +44,21 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
         });
   }
 
+  /** Whether no row can fail the filter. */
+  boolean passesAll() {
+    return filter == null && TierFilter.all(plan.scan().tiers());
+  }
+
+  /** Whether one row passes. It does not count as read. */
+  boolean passes(TableReader table, long rowId, ExecutionContext context) {
+    long[] one = {rowId};
+    return TierFilter.keep(table, plan.scan().tiers(), one, 1) == 1
+        && (filter == null
+            || Selection.of(table.peek(one, 1, columns, context.statistics(plan)), filter, context)
+                    .size()
+                == 1);
+  }
+
   /** All passing rows. Each batch is read in the order of the table. */
   BatchCursor all(
       TableReader table, Candidates.RowIds source, long count, ExecutionContext context) {

@@ -52,6 +52,18 @@ final class KeyBox {
     return both;
   }
 
+  /** Whether it limits a column. */
+  boolean limits(int position) {
+    return position < ranges.length && ranges[position] != null;
+  }
+
+  /** The range of a column. */
+  KeyRange range(int position) {
+    return position < ranges.length && ranges[position] instanceof KeyRange range
+        ? range
+        : KeyRange.ALL;
+  }
+
   /** Whether each of the first columns has a single value. */
   boolean fixes(int columns) {
     int fixed = 0;

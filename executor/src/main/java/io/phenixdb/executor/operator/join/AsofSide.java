@@ -55,6 +55,11 @@ final class AsofSide {
     return side.unique() ? column : column.gather(side.byKey(), side.byKey().length);
   }
 
+  /** The moments at some places; NULL for no place. */
+  ColumnVector moments(int[] places) {
+    return moments.gather(places, places.length);
+  }
+
   /** What leads from a place to the next farther one: -1 or 1. */
   int direction() {
     return before ? -1 : 1;

@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.index.GroupRanges;
 import io.phenixdb.executor.operator.scan.TierFilter;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.LookupIndex;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.index.key.KeyRange;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,7 @@ public final class KeyLookupJoinOperator implements Operator {
   private final PhysicalPlan.KeyLookupJoin plan;
   private final Operator input;
   private final List<Evaluator> keyValues;
+  private final @Nullable GroupRanges range;
   private final @Nullable Evaluator condition;
   private final int[] columns;
 
@@ -32,7 +35,9 @@ public final class KeyLookupJoinOperator implements Operator {
       PhysicalPlan.KeyLookupJoin plan,
       Operator input,
       List<Evaluator> keyValues,
+      @Nullable GroupRanges range,
       @Nullable Evaluator condition) {
+    this.range = range;
     this.plan = plan;
     this.input = input;
     this.keyValues = List.copyOf(keyValues);
@@ -70,6 +75,7 @@ public final class KeyLookupJoinOperator implements Operator {
     private @Nullable Batch batch;
     private ColumnVector[] keys = {};
     private int row;
+    private @Nullable List<KeyRange> ofNextColumn;
 
     LookupCursor(BatchCursor cursor, TableReader reader, ExecutionContext context) {
       this.cursor = cursor;
@@ -128,7 +134,7 @@ public final class KeyLookupJoinOperator implements Operator {
       long[] rowIds = new long[64];
       int count = 0;
       Batch keyRows = Batch.of(current.size(), keys);
-      for (long[] found : reader.lookupMany(index, keyRows, from)) {
+      for (long[] found : lookupMany(index, keyRows, from)) {
         int needed = count + found.length;
         if (needed > rowIds.length) {
           rowIds = Arrays.copyOf(rowIds, Math.max(needed, rowIds.length * 2));
@@ -146,6 +152,16 @@ public final class KeyLookupJoinOperator implements Operator {
               ? current
               : LimitOperator.range(current, from, row - from);
       return fetch.join(slice, lefts, rowIds, count);
+    }
+
+    private List<long[]> lookupMany(LookupIndex index, Batch keyRows, int from) {
+      if (range == null) {
+        return reader.lookupMany(index, keyRows, from);
+      }
+      if (ofNextColumn == null) {
+        ofNextColumn = range.ofNextColumn(context);
+      }
+      return range.lookupMany(reader, ofNextColumn, keyRows, from);
     }
 
     private int keepTiers(long[] rowIds, int start, int length) {

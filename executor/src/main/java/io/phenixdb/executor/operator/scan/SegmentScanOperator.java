@@ -22,6 +22,7 @@ import io.phenixdb.storage.engine.read.PartitionedScan;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.read.TimeSpans;
+import io.phenixdb.storage.engine.read.TopBound;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +54,7 @@ public final class SegmentScanOperator implements Operator {
   private final @Nullable SampledRuns sample;
   private final int[] columns;
   private final ScanRequest plain;
+  private final ScanRequest.@Nullable Top top;
 
   /**
    * A scan; the filter reads the scan's output columns.
@@ -72,6 +74,19 @@ public final class SegmentScanOperator implements Operator {
     this.filter = filter;
     this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
     this.plain = new ScanRequest(columns, List.of(), plan.tiers());
+    this.top = null;
+  }
+
+  private SegmentScanOperator(
+      SegmentScanOperator like, List<Range> ranges, ScanRequest.@Nullable Top top) {
+    this.sample = like.sample;
+    this.plan = like.plan;
+    this.counted = like.counted;
+    this.ranges = List.copyOf(ranges);
+    this.filter = like.filter;
+    this.columns = like.columns;
+    this.plain = like.plain;
+    this.top = top;
   }
 
   @Override
@@ -129,6 +144,13 @@ public final class SegmentScanOperator implements Operator {
   }
 
   @Override
+  public Operator reaching(int column, TopBound bound) {
+    return columns[column] < 0
+        ? this
+        : new SegmentScanOperator(this, ranges, new ScanRequest.Top(columns[column], bound));
+  }
+
+  @Override
   public Operator within(int column, JoinFilter join) {
     DataType type = plan.columns().get(column).type();
     if (columns[column] < 0 || type.layout() != Layout.LONG) {
@@ -141,7 +163,7 @@ public final class SegmentScanOperator implements Operator {
             new ConstantEvaluator(join.least(), type),
             new ConstantEvaluator(join.most(), type),
             null));
-    Operator scan = new SegmentScanOperator(plan, counted, narrower, filter, sample);
+    Operator scan = new SegmentScanOperator(this, narrower, top);
     return join.distant() && join.keys() instanceof KeyIndex keys
         ? new KeyFilterOperator(scan, column, keys, true)
         : scan;
@@ -173,6 +195,9 @@ public final class SegmentScanOperator implements Operator {
       return null;
     }
     ScanRequest request = ranges.isEmpty() ? plain : inRanges(context);
+    if (request != null && top != null && (splits(context) || context.perturbation().isActive())) {
+      request = request.ofTop(top);
+    }
     return request == null || sample == null ? request : sample.narrowed(request, context);
   }
 

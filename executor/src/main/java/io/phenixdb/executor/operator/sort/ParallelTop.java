@@ -6,8 +6,7 @@ import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
-import io.phenixdb.storage.column.type.DataType;
-import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The first rows in sort order by several threads: the first of each part, then of those. */
@@ -24,11 +23,7 @@ final class ParallelTop {
    * it, or they do not fit the memory.
    */
   static @Nullable Batch rows(
-      Operator input,
-      RowComparator comparator,
-      List<DataType> types,
-      int wanted,
-      ExecutionContext context) {
+      Operator input, Function<Buffer, TopRows> newTop, int wanted, ExecutionContext context) {
     if (wanted > MOST_WANTED || context.parallelism() == 1 || !input.splits(context)) {
       return null;
     }
@@ -45,28 +40,22 @@ final class ParallelTop {
       }
       @Nullable Batch[] firsts = new Batch[count + 1];
       context.inParallel(
-          count,
-          i ->
-              firsts[i] =
-                  first(
-                      morsels.open(i, forks[i]), comparator, types, wanted, limitBytes, forks[i]));
+          count, i -> firsts[i] = first(morsels.open(i, forks[i]), newTop, limitBytes, forks[i]));
       for (ExecutionContext fork : forks) {
         context.joined(fork);
       }
-      firsts[count] = first(morsels.rest(context), comparator, types, wanted, limitBytes, context);
-      return merged(firsts, comparator, types, wanted, limitBytes, context);
+      firsts[count] = first(morsels.rest(context), newTop, limitBytes, context);
+      return merged(firsts, newTop, limitBytes, context);
     }
   }
 
   private static @Nullable Batch merged(
       @Nullable Batch[] firsts,
-      RowComparator comparator,
-      List<DataType> types,
-      int wanted,
+      Function<Buffer, TopRows> newTop,
       long limitBytes,
       ExecutionContext context) {
     try (Buffer buffer = new Buffer(context.memory(), limitBytes)) {
-      TopRows top = new TopRows(comparator, types, wanted, buffer);
+      TopRows top = newTop.apply(buffer);
       for (Batch rows : firsts) {
         if (rows == null || (rows.size() > 0 && !top.add(rows))) {
           return null;
@@ -78,14 +67,12 @@ final class ParallelTop {
 
   private static @Nullable Batch first(
       BatchCursor rows,
-      RowComparator comparator,
-      List<DataType> types,
-      int wanted,
+      Function<Buffer, TopRows> newTop,
       long limitBytes,
       ExecutionContext context) {
     try (rows;
         Buffer buffer = new Buffer(context.memory(), limitBytes)) {
-      TopRows top = new TopRows(comparator, types, wanted, buffer);
+      TopRows top = newTop.apply(buffer);
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         context.checkCancelled();
         if (!top.add(batch)) {

@@ -13,7 +13,10 @@ import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.engine.read.TopBound;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,7 @@ public final class SortOperator implements Operator {
 
   private final Operator input;
   private final RowComparator comparator;
+  private final SortKey leading;
   private final @Nullable Evaluator limit;
   private final @Nullable Evaluator offset;
   private final List<DataType> types;
@@ -42,6 +46,7 @@ public final class SortOperator implements Operator {
       List<DataType> types) {
     this.input = input;
     this.comparator = new RowComparator(keys, types);
+    this.leading = keys.getFirst();
     this.limit = limit;
     this.offset = offset;
     this.types = List.copyOf(types);
@@ -80,15 +85,22 @@ public final class SortOperator implements Operator {
 
   /** Keeps the rows wanted; sorts all that are left when these do not fit the memory. */
   private BatchCursor top(int wanted, ExecutionContext context) {
-    Batch found = ParallelTop.rows(input, comparator, types, wanted, context);
+    TopBound bound = new TopBound(leading.descending(), leading.nullsFirst());
+    Operator rows =
+        types.get(leading.column()).layout() == Layout.LONG
+            ? input.reaching(leading.column(), bound)
+            : input;
+    Function<Buffer, TopRows> newTop =
+        memory -> new TopRows(comparator, types, wanted, memory, bound);
+    Batch found = ParallelTop.rows(rows, newTop, wanted, context);
     if (found != null) {
       return new Slices(found, null);
     }
     Buffer buffer = context.workBuffer();
     ExternalSorter sorter = null;
     boolean opened = false;
-    try (BatchCursor cursor = Gather.open(input, context)) {
-      TopRows top = new TopRows(comparator, types, wanted, buffer);
+    try (BatchCursor cursor = Gather.open(rows, context)) {
+      TopRows top = newTop.apply(buffer);
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();
         if (!top.add(batch)) {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.TopBound;
 import io.phenixdb.storage.kernel.LongKernels;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ final class TopRows {
   private final List<DataType> types;
   private final int wanted;
   private final Buffer buffer;
+  private final TopBound bound;
   private final int cutAt;
   private final List<Batch> candidates = new ArrayList<>();
   private int candidateCount;
@@ -29,7 +31,9 @@ final class TopRows {
   private ColumnVector @Nullable [] bar;
   private int barRow;
 
-  TopRows(RowComparator comparator, List<DataType> types, int wanted, Buffer buffer) {
+  TopRows(
+      RowComparator comparator, List<DataType> types, int wanted, Buffer buffer, TopBound bound) {
+    this.bound = bound;
     this.comparator = comparator;
     this.types = types;
     this.wanted = wanted;
@@ -48,6 +52,7 @@ final class TopRows {
     candidates.add(rows);
     candidateCount += rows.size();
     if (candidateCount >= cutAt
+        || (bar == null && candidateCount >= 2L * wanted)
         || (candidateCount >= 2L * wanted && candidateBytes > Batch.TARGET_BYTES)) {
       cut();
     }
@@ -104,8 +109,12 @@ final class TopRows {
     candidateCount = best.size();
     candidateBytes = Columns.sizeBytes(best);
     if (best.size() == wanted) {
-      bar = comparator.keys(best);
+      ColumnVector[] keys = comparator.keys(best);
+      bar = keys;
       barRow = wanted - 1;
+      if (keys[0] instanceof LongColumn values && !values.isNull(barRow)) {
+        bound.tighten(values.get(barRow));
+      }
     }
   }
 

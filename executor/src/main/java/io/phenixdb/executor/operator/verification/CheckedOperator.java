@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.RowFacts;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.read.TopBound;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,11 @@ public record CheckedOperator(
     return parts == null
         ? null
         : Morsels.through(parts, (rows, _) -> new CheckedCursor(this, rows));
+  }
+
+  @Override
+  public Operator reaching(int column, TopBound bound) {
+    return new CheckedOperator(plan, claims, read, operator.reaching(column, bound));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.read.TopBound;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ public record PerturbedOperator(Operator operator, int batchRows, boolean forces
       }
     }
     return new BatchMorsels(batches, most, Cursors.empty());
+  }
+
+  @Override
+  public Operator reaching(int column, TopBound bound) {
+    return new PerturbedOperator(operator.reaching(column, bound), batchRows, forcesSplit);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.TopBound;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ class TopRowsTest {
           new Buffer(
               new MemoryBudget(1L << 40, MemoryPool.OF_PROCESS)
                   .forStatement(Cancellation.withoutDeadline()))) {
-        TopRows top = new TopRows(comparator, TYPES, wanted, buffer);
+        TopRows top = new TopRows(comparator, TYPES, wanted, buffer, new TopBound(false, false));
         for (int i = 0; i < 8; i++) {
           Batch batch =
               Values.batch(

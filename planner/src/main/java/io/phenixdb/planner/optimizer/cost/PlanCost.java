@@ -147,6 +147,11 @@ public final class PlanCost {
     return Math.min(own(scan.scan()), fetched * FETCH_A_ROW);
   }
 
+  /** The cost of an ordered scan that walks all of its range without finding a row. */
+  public double ofWholeRange(PhysicalPlan.IndexScan scan) {
+    return scan.walked().mapToDouble(access -> fetched(scan, access)).sum() * FETCH_A_ROW;
+  }
+
   /** The rows in the ranges of an index: those of the result, unless other columns are tested. */
   private double fetched(PhysicalPlan.IndexScan scan, IndexAccess access) {
     TableDefinition table = scan.scan().table();

@@ -227,6 +227,9 @@ final class LookupJoin {
             key,
             index,
             values.expressions(),
+            index == null
+                ? null
+                : Rule.LOOKUP_RANGE.attempt(() -> path.rangeAfter(index, lowering)),
             tableColumns,
             path.tiers(),
             kind,

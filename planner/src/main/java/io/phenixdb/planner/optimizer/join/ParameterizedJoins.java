@@ -65,6 +65,11 @@ public final class ParameterizedJoins {
     this.lowering = lowering;
   }
 
+  /** A name for the working table of an outer side. */
+  public String newName() {
+    return "$outer" + ++names;
+  }
+
   /** Whether {@link KeyPushdown} has added a join. */
   private boolean isRestriction(Join join) {
     return keySources.contains(join.getRight());
@@ -111,7 +116,7 @@ public final class ParameterizedJoins {
   /** Runs a lateral join row by row for few rows, and decorrelated for many. */
   public PhysicalPlan lower(PerRowJoin join) {
     RelNode left = join.getInput();
-    String name = "$outer" + ++names;
+    String name = newName();
     List<PlanColumn> columns = lowering.columns(left.getRowType());
     PhysicalPlan outer = PhysicalPlans.converted(lowering.lower(left), columns);
     Correlate few =
@@ -139,7 +144,7 @@ public final class ParameterizedJoins {
   /** See {@link PlanLowering#forOneRow}. */
   public PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback) {
     RelNode left = join.getLeft();
-    String name = "$outer" + ++names;
+    String name = newName();
     List<PlanColumn> columns = lowering.columns(left.getRowType());
     PhysicalPlan row = lowering.lower(LoweredRel.workingTable(left, name, columns, 1));
     PhysicalPlan both = lowering.apply(row, join, lowering::plan);

@@ -144,14 +144,32 @@ public sealed interface PhysicalPlan
    * @param scan tells the columns and the filter; it runs when the indexes select too many rows
    * @param alternatives each finds all rows that pass the filter, as a union of its accesses
    * @param order of the result, or null for any
+   * @param skip the only rows that are needed, or null for all
    */
   @WireName("IndexScan")
   record IndexScan(
       SegmentScan scan,
       List<List<IndexAccess>> alternatives,
       @Nullable IndexOrder order,
+      @NotSent @Nullable SkipScan skip,
       PlanNotes notes)
       implements Leaf {
+    /** A scan of all rows that pass. */
+    public IndexScan(
+        SegmentScan scan,
+        List<List<IndexAccess>> alternatives,
+        @Nullable IndexOrder order,
+        PlanNotes notes) {
+      this(scan, alternatives, order, null, notes);
+    }
+
+    /** The access that is read in the order of its keys, if there is one. */
+    public Stream<IndexAccess> walked() {
+      return Stream.concat(
+          Stream.ofNullable(order).map(IndexOrder::access),
+          Stream.ofNullable(skip).map(SkipScan::access));
+    }
+
     @Override
     public List<PlanColumn> columns() {
       return scan.columns();
@@ -183,6 +201,8 @@ public sealed interface PhysicalPlan
    * For each input row looks up rows of a table by key or index and joins them to it.
    *
    * @param keyValues expressions over the input
+   * @param range of the column that follows {@code index} in a longer index, if the condition
+   *     implies one; or null
    * @param condition over input columns then table columns, or null
    */
   @WireName("KeyLookupJoin")
@@ -192,6 +212,7 @@ public sealed interface PhysicalPlan
       int key,
       @Nullable LookupIndex index,
       List<Expression> keyValues,
+      @NotSent @Nullable IndexAccess range,
       List<Integer> tableColumns,
       Set<Tier> tiers,
       JoinKind kind,

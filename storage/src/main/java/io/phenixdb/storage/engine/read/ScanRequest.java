@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstRowId committed rows with smaller ids are left out; own rows never are
  * @param runs tells, by a row id divided by {@link #RUN_ROWS}, the rows that are of interest; null
  *     for all. As with ranges, a scan may return others too.
+ * @param top lets the scan read its blocks in the order of a column and skip the last ones; or null
  */
 public record ScanRequest(
     int[] columns,
@@ -28,7 +29,11 @@ public record ScanRequest(
     Set<Tier> tiers,
     int maxBlocks,
     long firstRowId,
-    @NotSent @Nullable LongPredicate runs) {
+    @NotSent @Nullable LongPredicate runs,
+    @NotSent @Nullable Top top) {
+  /** A column by its ordinal, and the bound that its values must reach. */
+  public record Top(int column, TopBound bound) {}
+
   /** Reads every block. */
   public static final int ALL_BLOCKS = Integer.MAX_VALUE;
 
@@ -66,7 +71,7 @@ public record ScanRequest(
 
   /** A scan of some blocks in some tiers. */
   public ScanRequest(int[] columns, List<ColumnRange> ranges, Set<Tier> tiers, int maxBlocks) {
-    this(columns, ranges, tiers, maxBlocks, 1, null);
+    this(columns, ranges, tiers, maxBlocks, 1, null, null);
   }
 
   /** A scan of all blocks in some tiers. */
@@ -81,12 +86,17 @@ public record ScanRequest(
 
   /** This request without committed rows before a row id. */
   public ScanRequest from(long rowId) {
-    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId, runs);
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId, runs, top);
   }
 
   /** This request for some runs of rows. */
   public ScanRequest ofRuns(LongPredicate wanted) {
-    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, wanted);
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, wanted, top);
+  }
+
+  /** This request for the first rows in some order. */
+  public ScanRequest ofTop(Top wanted) {
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, runs, wanted);
   }
 
   /** A scan of some columns of all rows. */

@@ -75,6 +75,14 @@ final class EncodedKey {
     return copy;
   }
 
+  /** A copy of the bytes, followed by at least one zero. */
+  byte[] padded() {
+    byte[] bytes = new byte[Long.BYTES + restLength() + 1];
+    BIG_ENDIAN_LONG.set(bytes, 0, head);
+    System.arraycopy(rest, from, bytes, Long.BYTES, restLength());
+    return bytes;
+  }
+
   int restLength() {
     return to - from;
   }

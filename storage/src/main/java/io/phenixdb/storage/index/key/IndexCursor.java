@@ -1,5 +1,8 @@
 package io.phenixdb.storage.index.key;
 
+import io.phenixdb.storage.column.type.DataType;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,21 @@ public abstract sealed class IndexCursor permits KeyCursor, MergedCursor, PagedC
    */
   public long @Nullable [] firstKeyColumn() {
     return null;
+  }
+
+  /**
+   * The encoded values of the leading columns of the row that was read last, after a call of {@link
+   * #next} for one row.
+   *
+   * @param types of those columns, each {@linkplain KeyEncoder#isDelimited delimited}
+   */
+  public byte[] leadingKey(List<DataType> types) {
+    byte[] key = key().padded();
+    int end = 0;
+    for (DataType type : types) {
+      end = KeyEncoder.endOfValue(type, key, end);
+    }
+    return Arrays.copyOf(key, end);
   }
 
   /** The key of the row that was read last, after a call of {@link #next} for one row. */

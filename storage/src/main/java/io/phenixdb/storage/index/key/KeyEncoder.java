@@ -236,7 +236,11 @@ public final class KeyEncoder {
 
   /** A bound after every key that starts with the content. */
   public byte[] after() {
-    byte[] bound = Arrays.copyOf(bytes, length + 1);
+    return after(bytes, length);
+  }
+
+  static byte[] after(byte[] prefix, int length) {
+    byte[] bound = Arrays.copyOf(prefix, length + 1);
     bound[length] = (byte) AFTER_ALL;
     return bound;
   }
@@ -266,8 +270,18 @@ public final class KeyEncoder {
     return key().hash();
   }
 
+  /** Whether the end of a value of a type can be found in a key. */
+  public static boolean isDelimited(DataType type) {
+    return switch (type.layout()) {
+      case LONG, DOUBLE -> true;
+      case BYTES -> type.kind() != TypeKind.DECIMAL;
+      case VECTOR, ARRAY -> false;
+    };
+  }
+
   /**
-   * The offset after an encoded value that starts at an offset; -1 if it is incomplete or an array.
+   * The offset after an encoded value that starts at an offset; -1 if it is incomplete or not
+   * {@linkplain #isDelimited delimited}.
    */
   static int endOfValue(DataType type, byte[] key, int at) {
     int first = at < key.length ? key[at] & 0xFF : AFTER_ALL;
@@ -278,7 +292,7 @@ public final class KeyEncoder {
       int end = at + 1 + (first < ZERO ? ZERO - first : Math.max(0, first - ZERO - SMALL_NUMBERS));
       return end <= key.length ? end : -1;
     }
-    if (type.layout() != Layout.BYTES || type.kind() == TypeKind.DECIMAL) {
+    if (!isDelimited(type)) {
       return -1;
     }
     int end = at;

@@ -1,7 +1,6 @@
 package io.phenixdb.storage.index.key;
 
 import io.phenixdb.storage.column.type.DataType;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,6 +30,11 @@ public final class KeyRange {
     return new KeyRange(prefix.before(), prefix.after());
   }
 
+  /** The keys that start with some encoded values. */
+  public static KeyRange startingWith(byte[] prefix) {
+    return new KeyRange(prefix, KeyEncoder.after(prefix, prefix.length));
+  }
+
   /** The lower and the upper bound; not to be changed. */
   public byte[][] bounds() {
     return new byte[][] {from, to};
@@ -56,6 +60,11 @@ public final class KeyRange {
     return new KeyRange(
         Arrays.compareUnsigned(from, other.from) >= 0 ? from : other.from,
         Arrays.compareUnsigned(to, other.to) <= 0 ? to : other.to);
+  }
+
+  /** The keys of this range that a reader in some direction meets after those of another. */
+  public KeyRange beyond(KeyRange passed, boolean descending) {
+    return intersect(descending ? ALL.endingAt(passed.from) : ALL.startingAt(passed.to));
   }
 
   /** The keys that start with this range's lower bound and continue with a key of another range. */
@@ -98,8 +107,7 @@ public final class KeyRange {
   /** The part of the range that a reader has passed once it has read a key. */
   KeyRange through(EncodedKey key, boolean descending) {
     // A short key is padded with zeros, which must not count as a part of it.
-    ByteBuffer padded = ByteBuffer.allocate(Long.BYTES + key.restLength() + 1);
-    byte[] bytes = padded.putLong(key.head).put(key.rest, key.from, key.restLength()).array();
+    byte[] bytes = key.padded();
     if (!descending) {
       return new KeyRange(from, bytes);
     }

@@ -7,8 +7,12 @@ import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.optimizer.fact.ValueForms;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.planner.security.policy.SecuredScan;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.IndexPrefix;
+import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -193,6 +197,29 @@ public record AccessPath(
           && !(compare.value() instanceof Expression.Cast cast
               && !ValueForms.isWidening(cast.operand().type(), cast.type()))) {
         return compare.value();
+      }
+    }
+    return null;
+  }
+
+  /** An index with the columns of another and one more, which the filter bounds; or null. */
+  public @Nullable IndexAccess rangeAfter(LookupIndex prefix, PlanLowering lowering) {
+    Catalog catalog = lowering.context().catalog();
+    // A lookup finds the rows of many keys with one call to a shard, and a range of one key.
+    if (filter == null || catalog.sharding().hasShards()) {
+      return null;
+    }
+    int width = prefix.columns().size();
+    for (IndexPrefix index : TableIndexes.of(table, catalog)) {
+      if (index.columns().size() > width
+          && index.columns().subList(0, width).equals(prefix.columns())
+          && !TableIndexes.isPartial(table, index)
+          && IndexMethod.of(table, index) == IndexMethod.ORDERED) {
+        KeyCondition condition =
+            new KeyConditions(table, index.columns()).of(lowering.expression(filter));
+        if (KeyConditions.bounds(condition, width)) {
+          return new IndexAccess(index, condition);
+        }
       }
     }
     return null;

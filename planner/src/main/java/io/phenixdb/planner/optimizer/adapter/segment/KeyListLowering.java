@@ -107,6 +107,7 @@ record KeyListLowering(AccessPath path, AccessPathLowering access, PlanLowering 
             key,
             index,
             List.of(new Expression.Column(0, values.columns().getFirst().type())),
+            null,
             output.tableColumns(),
             path.tiers(),
             JoinKind.INNER,
