@@ -5,6 +5,7 @@ import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.ParameterEvaluator;
+import io.phenixdb.executor.expression.PerStepEvaluator;
 import io.phenixdb.executor.expression.PerValueEvaluator;
 import io.phenixdb.executor.expression.SequenceEvaluator;
 import io.phenixdb.executor.expression.SlicedEvaluator;
@@ -51,6 +52,10 @@ public final class ExpressionCompiler {
 
   /** Compiles one expression; 0A000 for a function that is not supported yet. */
   public Evaluator compile(Expression expression) {
+    if (!parametersAreColumns && EpochStep.of(expression) instanceof EpochStep step) {
+      return new PerStepEvaluator(
+          compileEach(expression), step.column(), compileEach(step.seconds()));
+    }
     int column = parametersAreColumns ? ReadColumn.NONE : ReadColumn.of(expression);
     return column == ReadColumn.NONE
         ? compile(expression, this::compile)

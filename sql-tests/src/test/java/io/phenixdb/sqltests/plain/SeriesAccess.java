@@ -26,6 +26,11 @@ final class SeriesAccess {
         draw.of(
             List.<UnaryOperator<String>>of(
                 n -> "(TIMESTAMP '2026-01-01' + (" + n + ") * INTERVAL '1 minute')",
+                n ->
+                    "(TIMESTAMPTZ '1969-12-31 20:00+00' + ("
+                        + n
+                        + ") * INTERVAL '59.9999 seconds')",
+                n -> "(TIMESTAMPTZ '2026-10-01 00:00+00' + (" + n + ") * INTERVAL '3 hours')",
                 n -> "(DATE '1969-06-01' + (" + n + "))",
                 n -> "((" + n + ")::bigint * 1000 - 70000)"));
   }
@@ -43,6 +48,10 @@ final class SeriesAccess {
       for (int i = 0; i < 14; i++) {
         trial.command("SET verification_seed = " + (draw.chance(50) ? 0 : draw.number(1, 9_999)));
         compare();
+      }
+      for (int i = 0; i < 4 && anyTime().contains("TIMESTAMP"); i++) {
+        compareBuckets();
+        compareSteps();
       }
       trial.define("COMMIT");
       trial.command("RESET verification_seed");
@@ -146,6 +155,46 @@ final class SeriesAccess {
                   .formatted(rows, draw.number(0, 5)));
       default -> compareAsof();
     }
+  }
+
+  /** A bound of buckets skips blocks of times. */
+  private void compareBuckets() {
+    String width = "'" + draw.of("7 minutes", "2 hours", "9 days") + "'";
+    String truncated =
+        "date_trunc('"
+            + draw.of("hour", "day", "week", "month")
+            + "', %s"
+            + (anyTime().contains("TZ")
+                ? draw.of("", ", 'Europe/Berlin'", ", 'Pacific/Kiritimati'")
+                : "")
+            + ")";
+    boolean binned = draw.chance(50);
+    String origin = anyTime();
+    String own = binned ? "time_bucket(" + width + ", %s, " + origin + ")" : truncated;
+    String plain = binned ? "date_bin(" + width + ", %s, " + origin + ")" : truncated;
+    String limit = anyTime();
+    String query =
+        "SELECT count(*), sum(id) FROM sample WHERE %s "
+            + draw.of("=", "<=", "<", ">=", ">")
+            + " %s";
+    trial.compare(
+        query.formatted(own.formatted("t"), own.formatted(limit)),
+        query.formatted(plain.formatted("t"), plain.formatted(limit)));
+  }
+
+  /** The buckets of Grafana, which are computed once for the rows of a step. */
+  private void compareSteps() {
+    String seconds = draw.of("1", "60", "300", "86400", "90.5", "(-60)");
+    String step = "floor(extract(epoch FROM t) / " + seconds + ")";
+    same(
+        "SELECT %s, count(*), sum(id) FROM sample WHERE %s GROUP BY 1"
+            .formatted(
+                draw.of(
+                    step + " * " + seconds,
+                    "to_timestamp(" + step + " * " + seconds + ")",
+                    step + "::bigint % 7",
+                    step + "::text"),
+                condition()));
   }
 
   private void same(String query) {

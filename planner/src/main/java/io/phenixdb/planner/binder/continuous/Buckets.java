@@ -1,16 +1,14 @@
 package io.phenixdb.planner.binder.continuous;
 
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
+import static io.phenixdb.planner.logical.scalar.BucketWidth.DAY;
 
-import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
-import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.scalar.BucketWidth;
 import io.phenixdb.planner.logical.type.Casts;
-import io.phenixdb.planner.logical.type.DatetimeField;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
@@ -30,27 +28,24 @@ import org.jspecify.annotations.Nullable;
  */
 record Buckets(
     RexCall call, RexInputRef time, long shortestMicros, long longestMicros, boolean zoned) {
-  private static final long DAY = 86_400_000_000L;
-
   /** More than clocks are ever set back. */
   private static final long CLOCK_CHANGE = DAY / 8;
 
   /** The buckets of a bound item; null unless it cuts a column by a constant width. */
   static @Nullable Buckets of(RexNode item) {
     if (!(unconverted(item) instanceof RexCall call)
-        || !(width(call) instanceof Interval width)
+        || !(BucketWidth.of(call) instanceof BucketWidth width)
         || !(unconverted(call.getOperands().get(1)) instanceof RexInputRef time)
         || !Casts.isMoment(typeOf(time))) {
       return null;
     }
     List<RexNode> options = call.getOperands().subList(2, call.getOperands().size());
-    long micros = width.dayTimeMicros();
     Buckets buckets =
         new Buckets(
             call,
             time,
-            width.months() * 28L * DAY + micros,
-            width.months() * 31L * DAY + micros,
+            width.shortestMicros(),
+            width.longestMicros(),
             options.stream().anyMatch(option -> typeOf(option).isCharacter()));
     // Stale spans are times of the table, and are compared with the buckets.
     boolean typed =
@@ -65,30 +60,6 @@ record Buckets(
     return ConversionOperator.isConversion(value) && Casts.isMoment(typeOf(value))
         ? unconverted(((RexCall) value).getOperands().getFirst())
         : value;
-  }
-
-  private static @Nullable Interval width(RexCall call) {
-    return switch (BuiltinOperator.functionOf(call)) {
-      case DatetimeFunction.TIME_BUCKET -> constant(call.getOperands().getFirst());
-      case DatetimeFunction.DATE_TRUNC, DatetimeFunction.DATE_TRUNC_IN_ZONE ->
-          Untyped.valueOf(call.getOperands().getFirst()) instanceof String unit
-              ? DatetimeField.of(unit).length()
-              : null;
-      case null, default -> null;
-    };
-  }
-
-  private static @Nullable Interval constant(RexNode width) {
-    if (!(width instanceof RexCall call && call.getOperator() instanceof ConstantOperator known)) {
-      return null;
-    }
-    return switch (known.constant().value()) {
-      case Long months when typeOf(width).kind() == TypeKind.INTERVAL_MONTH ->
-          Interval.of(months, 0, 0);
-      case Long micros -> Interval.ofMicros(micros);
-      case byte[] value -> Interval.decode(value);
-      case null, default -> null;
-    };
   }
 
   /** Whether the call is DATE_TRUNC of a date, which gives midnight in the session's zone. */

@@ -80,15 +80,18 @@ final class ScanRanges {
   }
 
   private void addBound(Bound bound) {
+    BucketedTime bucketed = BucketedTime.of(bound.value());
     if ((bound.isLower() || bound.isUpper())
-        && bound.value() instanceof RexInputRef reference
+        && (bucketed == null ? bound.value() : bucketed.time()) instanceof RexInputRef reference
         && reference.getIndex() < path.table().columns().size()
         && KeyEncoder.preservesOrder(path.table().columns().get(reference.getIndex()).type())
         && isLimit(bound.limit())
         && keys.sameLayout(reference.getIndex(), bound.limit())) {
       Expression limit = lowering.expression(bound.limit());
       if (Immutability.isSteadyInStatement(limit)) {
-        add(reference.getIndex(), bound.isLower() ? limit : null, bound.isUpper() ? limit : null);
+        Expression lower = bucketed == null ? limit : bucketed.lower(limit);
+        Expression upper = bucketed == null ? limit : bucketed.upper(limit);
+        add(reference.getIndex(), bound.isLower() ? lower : null, bound.isUpper() ? upper : null);
       }
     }
   }
