@@ -4,6 +4,7 @@ import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.sqltests.plain.Constant.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of TIME_BUCKET beside the time, and the same buckets by DATE_BIN and series. */
@@ -38,7 +39,7 @@ record Bucketing(
           ) candidates (shown) ON shown AT TIME ZONE zone = start)
       """;
 
-  /** Buckets that gap filling can have. */
+  /** Buckets without an origin and an offset. */
   static Bucketing aligned(Timeline times, Draw draw) {
     String zone = times.hasZone() && draw.chance(75) ? times.zone() : null;
     return new Bucketing(times, times.width(draw), zone, null, null);
@@ -72,6 +73,14 @@ record Bucketing(
           (draw.chance(25) ? "timezone => " : "") + new Constant("text", zone).any(draw, place));
     }
     return arguments;
+  }
+
+  /** The origin and the offset by their names, as gap filling takes them. */
+  List<String> namedArguments(Draw draw, Place place) {
+    return Stream.concat(
+            Stream.ofNullable(origin).map(each -> "origin => " + each.any(draw, place)),
+            Stream.ofNullable(offset).map(each -> "\"offset\" => " + each.any(draw, place)))
+        .toList();
   }
 
   /** The call of TIME_BUCKET. */

@@ -29,7 +29,7 @@ final class GapQuery {
   private GapQuery(Draw draw, Readings readings, Timeline times) {
     this.draw = draw;
     this.readings = readings;
-    this.buckets = Bucketing.aligned(times, draw);
+    this.buckets = Bucketing.any(times, draw);
     this.range = new TimeRange(times, draw);
     this.keys = draw.some(List.of("r.device", "d.name", "r.id % 2"), 0, 2);
   }
@@ -103,6 +103,7 @@ final class GapQuery {
     if (draw.chance(25)) {
       arguments.addAll(range.drawArguments(arguments.getLast().contains("=>"), place));
     }
+    arguments.addAll(buckets.namedArguments(draw, place));
     return "time_bucket_gapfill(" + String.join(", ", arguments) + ")";
   }
 

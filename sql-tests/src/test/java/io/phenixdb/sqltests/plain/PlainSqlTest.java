@@ -43,6 +43,7 @@ public class PlainSqlTest {
               scenario("gaps", GapQuery::run),
               scenario("aggregates", ContinuousAggregates::run),
               scenario("series", SeriesAccess::run),
+              scenario("summaries", new SeriesAggregates()),
               scenario("counters", new Counters()),
               scenario("frames", new WindowFrames()),
               scenario("periods", Periods::run),

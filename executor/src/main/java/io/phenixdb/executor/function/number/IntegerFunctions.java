@@ -88,12 +88,13 @@ public final class IntegerFunctions {
     return product;
   }
 
-  /** 0 below the range, one more than the number of buckets above it. */
   static long bucket(Arguments args, int row) {
-    double value = args.doubleAt(0, row);
-    double low = args.doubleAt(1, row);
-    double high = args.doubleAt(2, row);
-    long count = args.longAt(3, row);
+    return bucket(
+        args.doubleAt(0, row), args.doubleAt(1, row), args.doubleAt(2, row), args.longAt(3, row));
+  }
+
+  /** WIDTH_BUCKET: 0 below the range, one more than the number of buckets above it. */
+  public static long bucket(double value, double low, double high, long count) {
     if (Double.isNaN(value)
         || count < 1
         || low == high

@@ -142,8 +142,12 @@ public final class AggregateRun {
           HYPERLOGLOG,
           APPROX_COUNT_DISTINCT,
           TIME_WEIGHT,
+          COUNTER_AGG,
+          STATE_AGG,
           ROLLUP ->
           new SummaryAccumulator(call);
+      case HISTOGRAM -> new HistogramAccumulator(call);
+      case LTTB -> new LttbAccumulator(call);
       case PAILLIER_SUM -> new PaillierAccumulator(argument);
       case REGISTERED -> {
         LinkedFunction own = LinkedFunction.of(Objects.requireNonNull(call.registered()));

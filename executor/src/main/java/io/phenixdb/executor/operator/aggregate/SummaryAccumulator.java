@@ -1,8 +1,10 @@
 package io.phenixdb.executor.operator.aggregate;
 
 import io.phenixdb.executor.operator.series.Timeline;
+import io.phenixdb.executor.operator.summary.CounterPoints;
 import io.phenixdb.executor.operator.summary.DistinctSketch;
 import io.phenixdb.executor.operator.summary.PercentileSketch;
+import io.phenixdb.executor.operator.summary.StatePoints;
 import io.phenixdb.executor.operator.summary.Summary;
 import io.phenixdb.executor.operator.summary.SummaryKind;
 import io.phenixdb.executor.operator.summary.ValueHash;
@@ -15,6 +17,9 @@ import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.Infinity;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +88,8 @@ final class SummaryAccumulator implements Accumulator {
       }
       case HYPERLOGLOG, APPROX_COUNT_DISTINCT -> withDistinct(summary, arguments, row);
       case TIME_WEIGHT -> withPoint(summary, arguments, row);
+      case COUNTER_AGG -> withSample(summary, arguments, row);
+      case STATE_AGG -> withState(summary, arguments, row);
       case ROLLUP -> merged(summary, SummaryKind.decode(((BytesColumn) arguments[0]).get(row)));
       default -> throw new IllegalStateException(call.function() + " makes no summary");
     };
@@ -118,10 +125,39 @@ final class SummaryAccumulator implements Accumulator {
         summary == null
             ? new WeightedPoints(Weighting.named(((BytesColumn) arguments[0]).string(row)))
             : (WeightedPoints) summary;
-    LongColumn times = (LongColumn) arguments[1];
-    long micros = new Timeline(times.type(), ZoneOffset.UTC).clock(times.get(row));
-    points.add(micros, Doubles.get(arguments[2], row));
+    points.add(micros(arguments[1], row), Doubles.get(arguments[2], row));
     return points;
+  }
+
+  /** Prometheus marks the end of a series with NaN. */
+  private static @Nullable Summary withSample(
+      @Nullable Summary summary, ColumnVector[] arguments, int row) {
+    double value = Doubles.get(arguments[1], row);
+    if (Double.isNaN(value)) {
+      return summary;
+    }
+    CounterPoints points = summary == null ? new CounterPoints() : (CounterPoints) summary;
+    points.add(finiteMicros(arguments[0], row), value);
+    return points;
+  }
+
+  private static Summary withState(@Nullable Summary summary, ColumnVector[] arguments, int row) {
+    StatePoints points = summary == null ? new StatePoints() : (StatePoints) summary;
+    points.add(finiteMicros(arguments[0], row), ((BytesColumn) arguments[1]).string(row));
+    return points;
+  }
+
+  private static long micros(ColumnVector times, int row) {
+    return new Timeline(times.type(), ZoneOffset.UTC).clock(((LongColumn) times).get(row));
+  }
+
+  private static long finiteMicros(ColumnVector times, int row) {
+    if (Infinity.is(times.type().kind(), ((LongColumn) times).get(row))) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW,
+          "a series cannot have an infinite time; exclude it with isfinite");
+    }
+    return micros(times, row);
   }
 
   private static Summary merged(@Nullable Summary summary, Summary more) {

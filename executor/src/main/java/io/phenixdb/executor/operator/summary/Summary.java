@@ -7,7 +7,7 @@ import io.phenixdb.storage.column.codec.ByteWriter;
  * in which values and other summaries came. Confined to one thread.
  */
 public sealed interface Summary
-    permits PercentileSketch, DistinctSketch, WeightedPoints, WeightedSpans {
+    permits PercentileSketch, DistinctSketch, WeightedPoints, CounterPoints, StatePoints, Spans {
 
   /** What its bytes are. */
   SummaryKind kind();

@@ -10,7 +10,9 @@ import java.util.Arrays;
 public enum SummaryKind {
   PERCENTILES('P', "PERCENTILE_AGG"),
   DISTINCT_VALUES('D', "HYPERLOGLOG"),
-  TIME_WEIGHT('T', "TIME_WEIGHT");
+  TIME_WEIGHT('T', "TIME_WEIGHT"),
+  COUNTER('C', "COUNTER_AGG"),
+  STATES('S', "STATE_AGG");
 
   private static final int VERSION = 1;
   private static final int HEAD_BYTES = 2;
@@ -21,6 +23,11 @@ public enum SummaryKind {
   SummaryKind(char letter, String aggregate) {
     this.letter = letter;
     this.aggregate = aggregate;
+  }
+
+  /** The name of the function that makes it. */
+  String aggregate() {
+    return aggregate;
   }
 
   /** The bytes of a summary. */
@@ -57,7 +64,9 @@ public enum SummaryKind {
           switch (kind) {
             case PERCENTILES -> PercentileSketch.read(in);
             case DISTINCT_VALUES -> DistinctSketch.read(in);
-            case TIME_WEIGHT -> new WeightedSpans(WeightedSpan.read(in));
+            case TIME_WEIGHT -> new Spans(WeightedSpan.read(in));
+            case COUNTER -> new Spans(CounterSpan.read(in));
+            case STATES -> new Spans(StateSpan.read(in));
           };
       check(in.remaining() == 0);
       return summary;
@@ -91,7 +100,7 @@ public enum SummaryKind {
   private static DatabaseException damaged() {
     return new DatabaseException(
         SqlState.INVALID_BINARY_REPRESENTATION,
-        "these bytes are no summary; give a value of PERCENTILE_AGG, HYPERLOGLOG or TIME_WEIGHT,"
-            + " whole and unchanged");
+        "these bytes are no summary; give a value of PERCENTILE_AGG, HYPERLOGLOG, TIME_WEIGHT,"
+            + " COUNTER_AGG or STATE_AGG, whole and unchanged");
   }
 }

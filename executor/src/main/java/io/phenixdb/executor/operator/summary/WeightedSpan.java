@@ -1,6 +1,5 @@
 package io.phenixdb.executor.operator.summary;
 
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param area the integral between the two, in values times seconds
  */
-public record WeightedSpan(Weighting weighting, Point first, Point last, double area) {
+public record WeightedSpan(Weighting weighting, Point first, Point last, double area)
+    implements Span {
 
   /** A value at a time, in microseconds since 1970. */
   public record Point(long micros, double value) {
@@ -31,20 +31,33 @@ public record WeightedSpan(Weighting weighting, Point first, Point last, double 
     return first.secondsTo(last);
   }
 
-  /** This span, one that begins later, and the time between them; 22023 when they overlap. */
-  WeightedSpan then(WeightedSpan next) {
-    requireBefore(next);
+  @Override
+  public SummaryKind kind() {
+    return SummaryKind.TIME_WEIGHT;
+  }
+
+  @Override
+  public long firstMicros() {
+    return first.micros;
+  }
+
+  @Override
+  public long lastMicros() {
+    return last.micros;
+  }
+
+  @Override
+  public Span then(Span later) {
+    requireBefore(later);
+    WeightedSpan next = (WeightedSpan) later;
     double between = weighting.area(last, next.first);
     return new WeightedSpan(weighting, first, next.last, area + between + next.area);
   }
 
-  private void requireBefore(WeightedSpan next) {
-    weighting.require(next.weighting);
-    if (last.micros >= next.first.micros) {
-      throw Errors.invalidArgument(
-          "values of TIME_WEIGHT overlap in time or are out of order; take those of one series"
-              + " at a time, by GROUP BY or PARTITION BY");
-    }
+  @Override
+  public void requireBefore(Span next) {
+    weighting.require(((WeightedSpan) next).weighting);
+    Span.super.requireBefore(next);
   }
 
   /**
@@ -52,33 +65,24 @@ public record WeightedSpan(Weighting weighting, Point first, Point last, double 
    * or they are misplaced.
    */
   public WeightedSpan within(
-      long startMicros,
-      long endMicros,
-      @Nullable WeightedSpan previous,
-      @Nullable WeightedSpan next) {
-    if (startMicros > first.micros
-        || endMicros < last.micros
-        || (previous != null && previous.last.micros > startMicros)
-        || (next != null && next.first.micros < endMicros)) {
-      throw Errors.invalidArgument(
-          "the points of INTERPOLATED_AVERAGE must lie in their bucket, and those of its neighbours"
-              + " outside; give the start and the width that the rows were grouped by");
-    }
+      Bucket bucket, @Nullable WeightedSpan previous, @Nullable WeightedSpan next) {
+    requireIn(bucket, previous, next);
+    long startMicros = bucket.startMicros();
+    long endMicros = bucket.endMicros();
     Point start = first;
     if (previous != null) {
-      previous.requireBefore(this);
       start = weighting.between(previous.last, first, startMicros);
     }
     Point end = weighting == Weighting.LOCF ? new Point(endMicros, last.value) : last;
     if (next != null) {
-      requireBefore(next);
       end = weighting.between(last, next.first, endMicros);
     }
     double all = weighting.area(start, first) + area + weighting.area(last, end);
     return new WeightedSpan(weighting, start, end, all);
   }
 
-  void write(ByteWriter out) {
+  @Override
+  public void write(ByteWriter out) {
     out.putByte(weighting == Weighting.LOCF ? 0 : 1);
     out.putLongs(new long[] {first.micros, last.micros}, 0, 2);
     out.putDoubles(new double[] {first.value, last.value, area}, 0, 3);

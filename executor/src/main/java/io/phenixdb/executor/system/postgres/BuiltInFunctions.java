@@ -201,7 +201,7 @@ final class BuiltInFunctions {
                   switch (derived) {
                     case WIDEST, SUM, AVERAGE, ROUNDED, QUOTIENT -> types.getFirst();
                     case COMPUTED_VECTOR, EMBEDDING -> PostgresType.VECTOR.oid();
-                    case ARRAY_OF_FIRST, LABELS -> PseudoType.ANYARRAY.oid();
+                    case ARRAY_OF_FIRST, POINTS, LABELS -> PseudoType.ANYARRAY.oid();
                     case LABEL -> PseudoType.ANYENUM.oid();
                   };
             };

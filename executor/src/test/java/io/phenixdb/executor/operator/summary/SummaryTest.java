@@ -135,10 +135,9 @@ class SummaryTest {
         ((WeightedPoints) parts.getLast()).add(second * 1_000_000, value);
       }
       Collections.shuffle(parts, random);
-      WeightedSpans all =
-          (WeightedSpans) SummaryKind.decode(SummaryKind.encode(parts.removeLast()));
+      Spans all = (Spans) SummaryKind.decode(SummaryKind.encode(parts.removeLast()));
       parts.forEach(part -> all.merge(SummaryKind.decode(SummaryKind.encode(part))));
-      assertEquals(integral, all.whole().area(), 1e-9);
+      assertEquals(integral, ((WeightedSpan) all.whole()).area(), 1e-9);
     }
   }
 
@@ -150,8 +149,15 @@ class SummaryTest {
       double[] values = random.doubles(1 + random.nextInt(200), -3, 3).toArray();
       WeightedPoints points = new WeightedPoints(Weighting.LINEAR);
       points.add(seed, values[0]);
-      List<Summary> kinds = List.of(percentiles(values), distinct(values, 64), points);
-      byte[] whole = SummaryKind.encode(kinds.get(seed % 3));
+      CounterPoints counter = new CounterPoints();
+      StatePoints states = new StatePoints();
+      for (int i = 0; i < Math.min(values.length, 5); i++) {
+        counter.add(seed + i, values[i]);
+        states.add(seed + i, values[i] < 0 ? "off" : "on");
+      }
+      List<Summary> kinds =
+          List.of(percentiles(values), distinct(values, 64), points, counter, states);
+      byte[] whole = SummaryKind.encode(kinds.get(random.nextInt(kinds.size())));
       byte[] bytes =
           Arrays.copyOf(whole, whole.length - (seed % 5 == 0 ? random.nextInt(-2, 9) : 0));
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();

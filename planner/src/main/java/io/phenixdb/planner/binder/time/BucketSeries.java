@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BucketSeries {
   private static final String USAGE =
-      "write TIME_BUCKET_GAPFILL(width, time [, zone] [, start, finish])";
+      "write TIME_BUCKET_GAPFILL(width, time [, zone] [, start, finish] [, origin => time] [, \"offset\" => interval])";
   private static final int MAX_ARGUMENTS = 5;
 
   private final ExpressionBinder binder;
@@ -58,7 +58,9 @@ final class BucketSeries {
     this.call = call;
     NamedArguments arguments =
         new NamedArguments(
-            call, Set.of("BUCKET_WIDTH", "TS", "TIMEZONE", "START", "FINISH"), USAGE);
+            call,
+            Set.of("BUCKET_WIDTH", "TS", "TIMEZONE", "START", "FINISH", "ORIGIN", "OFFSET"),
+            USAGE);
     SqlNode width = arguments.get(0, "BUCKET_WIDTH");
     SqlNode time = arguments.get(1, "TS");
     int count = arguments.placed().size();
@@ -71,12 +73,16 @@ final class BucketSeries {
     SqlNode zone = zoned ? arguments.get(2, "TIMEZONE") : arguments.get("TIMEZONE");
     List<SqlNode> operands = zone == null ? List.of(width, time) : List.of(width, time, zone);
     RexNode value =
-        binder.functions().call(new Call("TIME_BUCKET", binder.bind(operands, scope), call));
+        binder
+            .functions()
+            .call(
+                new Call(
+                    "TIME_BUCKET", aligned(binder.bind(operands, scope), arguments, scope), call));
     if (BuiltinOperator.functionOf(value) != DatetimeFunction.TIME_BUCKET) {
       throw unsupported("needs a time that is not constant");
     }
     this.bucket = (RexCall) value;
-    if (zone != null && !isText(bucket.getOperands().getLast())) {
+    if (zone != null && !isText(bucket.getOperands().get(2))) {
       throw arguments.wrong(zone, "takes the name of a time zone");
     }
     List<RexNode> conditions = new ArrayList<>();
@@ -87,6 +93,24 @@ final class BucketSeries {
       conditions.add(compare(SqlKind.LESS_THAN, time(), binder.bind(finish, scope)));
     }
     this.given = make.and(conditions);
+  }
+
+  /** The width, the time and any zone, followed by the origin and the offset that are named. */
+  private List<RexNode> aligned(List<RexNode> leading, NamedArguments arguments, Scope scope) {
+    List<RexNode> all = new ArrayList<>(leading);
+    DataType time = typeOf(leading.get(1));
+    if (arguments.get("ORIGIN") instanceof SqlNode origin) {
+      all.add(typed(binder.bind(origin, scope), time));
+    }
+    if (arguments.get("OFFSET") instanceof SqlNode offset) {
+      all.add(typed(binder.bind(offset, scope), time.isNumeric() ? time : DataType.INTERVAL));
+    }
+    return all;
+  }
+
+  /** Without a type, an argument would be taken for a zone. */
+  private RexNode typed(RexNode argument, DataType type) {
+    return Untyped.of(argument) == null ? argument : binder.coercion().convert(argument, type);
   }
 
   private static boolean isText(RexNode value) {
@@ -122,7 +146,7 @@ final class BucketSeries {
     List<RexNode> arguments = new ArrayList<>(bucket.getOperands());
     arguments.remove(1);
     if (binder.algebra().columnsOf(arguments).intersects(columns)) {
-      throw unsupported("needs one width and one zone for all rows");
+      throw unsupported("needs one width, one zone and one origin for all rows");
     }
     End first = new End(true, columns);
     End last = new End(false, columns);

@@ -13,6 +13,7 @@ import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.error.SqlState;
@@ -99,6 +100,14 @@ final class ResultTypes {
                       || typeOf(arguments.getFirst()).kind() == TypeKind.VARCHAR
                   ? type(DataType.VARCHAR)
                   : types.getFirst());
+      case POINTS ->
+          make.arrayOf(
+              type(
+                  DataType.of(
+                      RowType.of(
+                          List.of(
+                              new RowType.Field("time", typeOf(arguments.getFirst())),
+                              new RowType.Field("value", DataType.DOUBLE))))));
       case LABEL -> enumeration();
       case LABELS -> make.arrayOf(enumeration());
       case EMBEDDING ->

@@ -92,8 +92,8 @@ public enum DatetimeFunction implements ScalarFunction {
                   .optional("origin", null)
                   .optional("offset", null))),
   /**
-   * Arguments: first moment, last moment, interval [, zone]; the starts of their buckets and of
-   * those between.
+   * Arguments: first moment, last moment, and the others of TIME_BUCKET; the starts of their
+   * buckets and of those between.
    */
   TIME_BUCKETS(operator()),
   CURRENT_DATE(takes().gives(DATE).varying(Stability.STATEMENT)),

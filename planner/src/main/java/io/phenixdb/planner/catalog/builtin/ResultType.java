@@ -31,6 +31,8 @@ public sealed interface ResultType {
     COMPUTED_VECTOR,
     /** An array of the first argument's type. */
     ARRAY_OF_FIRST,
+    /** An array of rows, each with a time of the first argument's type and a value. */
+    POINTS,
     /** The enumeration that an argument is of. */
     LABEL,
     /** An array of it. */

@@ -11,6 +11,8 @@ import static io.phenixdb.storage.column.type.DataType.JSON;
 import static io.phenixdb.storage.column.type.DataType.VARBINARY;
 import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
+import io.phenixdb.storage.column.type.DataType;
+
 /** Functions over series of measurements, and over the summaries that aggregates make of them. */
 public enum TimeSeriesFunction implements ScalarFunction {
   /** Arguments: fraction, a value of PERCENTILE_AGG. */
@@ -28,13 +30,7 @@ public enum TimeSeriesFunction implements ScalarFunction {
   /** Arguments: a value of TIME_WEIGHT [, the name of a unit of time]. */
   INTEGRAL(takes(VARBINARY, VARCHAR).requiring(1).gives(DOUBLE)),
   /** Arguments: a value of TIME_WEIGHT, its bucket's start and width [, the previous [, next]]. */
-  INTERPOLATED_AVERAGE(
-      takes(VARBINARY, ANY, INTERVAL_MICROS, VARBINARY, VARBINARY)
-          .requiring(3)
-          .gives(DOUBLE)
-          .nullable()
-          .seesNulls()
-          .varying(Stability.SESSION)),
+  INTERPOLATED_AVERAGE(inBucket()),
   /** Arguments: times, DOUBLE values, horizon, level [, season]; an object a row of FORECAST. */
   FORECAST_ROWS(
       takes(ANY_ARRAY, ANY_ARRAY, ANY, DOUBLE, ANY)
@@ -45,12 +41,43 @@ public enum TimeSeriesFunction implements ScalarFunction {
           .named("$FORECAST_ROWS")
           .hidden()),
   /** Arguments: a time as the number that it is stored as, any time of its type. */
-  TIME_LIKE(takes(BIGINT, ANY).gives(typeOf(1)).nullable().named("$TIME_LIKE").hidden());
+  TIME_LIKE(takes(BIGINT, ANY).gives(typeOf(1)).nullable().named("$TIME_LIKE").hidden()),
+  /** The increase in a value of COUNTER_AGG. */
+  DELTA(takes(VARBINARY).gives(DOUBLE)),
+  /** Its increase a second; NULL when it spans no time. */
+  RATE(takes(VARBINARY).gives(DOUBLE).nullable()),
+  /** The seconds from its first sample to its last. */
+  TIME_DELTA(takes(VARBINARY).gives(DOUBLE)),
+  NUM_ELEMENTS(takes(VARBINARY).gives(BIGINT)),
+  NUM_CHANGES(takes(VARBINARY).gives(BIGINT)),
+  NUM_RESETS(takes(VARBINARY).gives(BIGINT)),
+  /** Arguments: as of {@link #INTERPOLATED_AVERAGE}, with values of COUNTER_AGG. */
+  INTERPOLATED_DELTA(inBucket()),
+  INTERPOLATED_RATE(inBucket()),
+  /** Arguments: a value of STATE_AGG, a state. */
+  DURATION_IN(takes(VARBINARY, VARCHAR).gives(DataType.INTERVAL)),
+  /** Arguments: a value of STATE_AGG, a state, its bucket's start and width [, the previous]. */
+  INTERPOLATED_DURATION_IN(
+      takes(VARBINARY, VARCHAR, ANY, INTERVAL_MICROS, VARBINARY)
+          .requiring(4)
+          .gives(DataType.INTERVAL)
+          .nullable()
+          .seesNulls()
+          .varying(Stability.SESSION));
 
   private final Declaration declaration;
 
   TimeSeriesFunction(Declaration declaration) {
     this.declaration = declaration.of(name());
+  }
+
+  private static Declaration inBucket() {
+    return takes(VARBINARY, ANY, INTERVAL_MICROS, VARBINARY, VARBINARY)
+        .requiring(3)
+        .gives(DOUBLE)
+        .nullable()
+        .seesNulls()
+        .varying(Stability.SESSION);
   }
 
   @Override

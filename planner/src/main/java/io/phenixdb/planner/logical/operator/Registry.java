@@ -158,6 +158,12 @@ public final class Registry {
         takes(ANY).gives(VARBINARY).or(takes(INTEGER, ANY).gives(VARBINARY)));
     own.accept(AggregateFunction.APPROX_COUNT_DISTINCT, takes(ANY, ANY).repeating().gives(BIGINT));
     own.accept(AggregateFunction.TIME_WEIGHT, takes(VARCHAR, MOMENT, NUMBER).gives(VARBINARY));
+    own.accept(AggregateFunction.COUNTER_AGG, takes(MOMENT, NUMBER).gives(VARBINARY));
+    own.accept(AggregateFunction.STATE_AGG, takes(MOMENT, VARCHAR).gives(VARBINARY));
+    own.accept(
+        AggregateFunction.HISTOGRAM,
+        takes(DOUBLE, DOUBLE, DOUBLE, INTEGER).gives(DataType.array(DataType.INTEGER)));
+    own.accept(AggregateFunction.LTTB, takes(MOMENT, NUMBER, INTEGER).gives(Derived.POINTS));
     own.accept(AggregateFunction.ROLLUP, takes(VARBINARY).gives(VARBINARY));
     all.add(
         AggregateFunction.GROUPING,

@@ -163,6 +163,10 @@ public enum Failure {
           APPROX_QUANTILE,
           ROLLUP,
           TIME_WEIGHT,
+          COUNTER_AGG,
+          STATE_AGG,
+          HISTOGRAM,
+          LTTB,
           VECTOR_SUM,
           VECTOR_AVG,
           PAILLIER_SUM ->

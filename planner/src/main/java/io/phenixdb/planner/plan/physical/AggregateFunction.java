@@ -74,7 +74,7 @@ public enum AggregateFunction {
   APPROX_COUNT_DISTINCT,
   /** Arguments: 'LOCF' or 'Linear', time, number; what a time-weighted average needs, as bytes. */
   TIME_WEIGHT,
-  /** Merges the bytes of PERCENTILE_AGG, of HYPERLOGLOG or of TIME_WEIGHT. */
+  /** Merges the bytes of one of the aggregates that give a summary. */
   ROLLUP,
   BIT_AND,
   BIT_OR,
@@ -88,7 +88,15 @@ public enum AggregateFunction {
   PAILLIER_SUM,
   VECTOR_AVG,
   /** A Java aggregate, which the call names. It honours the call's ordering. */
-  REGISTERED;
+  REGISTERED,
+  /** Arguments: time, number; the increase and the resets of a counter, as bytes. */
+  COUNTER_AGG,
+  /** Arguments: time, text; the time that a series spends in each state, as bytes. */
+  STATE_AGG,
+  /** Arguments: number, minimum, maximum, buckets; an array of counts. */
+  HISTOGRAM,
+  /** Arguments: time, number, points; so many rows of a time and a value, for a chart. */
+  LTTB;
 
   /** Whether the result shows the order of the rows. */
   public boolean isOrderSensitive() {
