@@ -941,6 +941,8 @@ Statement AlterRelationStatement(Span s) :
     (
         LOOKAHEAD({ getToken(2).kind == LPAREN }) action = ViewOptionsAction()
     |
+        LOOKAHEAD(<SET> <TIERING>) action = SetTierAction()
+    |
         action = RenameAction()
     |
         action = NamedAction()

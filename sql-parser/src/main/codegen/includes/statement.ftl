@@ -56,7 +56,7 @@ SqlNode SqlStmt() :
             statement = AlterTableStatement(s)
         |
             LOOKAHEAD(RenamedRelation() IfExists() CompoundIdentifier()
-                ( <RENAME> | <SET> ( <SCHEMA> | <LPAREN> ) | <RESET> ))
+                ( <RENAME> | <SET> ( <SCHEMA> | <LPAREN> | <TIERING> ) | <RESET> ))
             statement = AlterRelationStatement(s)
         |
             LOOKAHEAD(AlterSequenceHead())

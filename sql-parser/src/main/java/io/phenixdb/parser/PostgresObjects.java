@@ -113,10 +113,10 @@ final class PostgresObjects {
     if (cursor.sees("DO")) {
       return RoutineParser.parse(sql);
     }
-    if (cursor.take("ALTER", "TABLE")) {
+    if (cursor.takeAny(StorageProperties.STATEMENTS) instanceof String title) {
       StorageProperties properties = new StorageProperties(sql);
       mentions.addAll(properties.columns());
-      return properties.areAllActions() ? unusedProperty("ALTER TABLE") : null;
+      return properties.areAllActions() ? unusedProperty(title) : null;
     }
     if (cursor.take("ALTER", "VIEW")) {
       refuseDefaultOfView();

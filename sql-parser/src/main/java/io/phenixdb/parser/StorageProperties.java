@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Finds the actions of an ALTER TABLE that tune PostgreSQL's storage and have no effect here. */
 final class StorageProperties {
+  /** The statements that have such actions. */
+  static final String[] STATEMENTS = {"ALTER TABLE", "ALTER MATERIALIZED VIEW"};
+
   /** Actions of ALTER TABLE on properties that nothing here depends on. */
   private static final String[] TABLE_PROPERTIES = {
     "CLUSTER ON",
@@ -31,11 +34,11 @@ final class StorageProperties {
   private boolean found;
   private boolean others;
 
-  /** Reads an ALTER TABLE. */
+  /** Reads one of the {@link #STATEMENTS}. */
   StorageProperties(String sql) {
     rest = new StringBuilder(sql);
     TokenCursor cursor = new TokenCursor(sql);
-    cursor.expect("ALTER", "TABLE");
+    var _ = cursor.takeAny(STATEMENTS);
     cursor.skip("IF", "EXISTS");
     cursor.skip("ONLY");
     table = cursor.writtenName();

@@ -5,9 +5,7 @@ import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.AggregateRetention;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.engine.SchemaChange;
@@ -81,7 +79,11 @@ final class Definition {
         versioned.add(table.id());
       }
       if (before.retention() != null && table.retention() == null) {
-        keepFinalBuckets(table.id());
+        keepFinalBuckets(before);
+        next =
+            table.continuous() == null
+                ? next
+                : new CatalogChange.AlterTable(table.keepingFinalBuckets());
       }
     }
     change()
@@ -94,13 +96,10 @@ final class Definition {
   /**
    * The buckets that a retention rule has made final stay so without it, since their rows are gone.
    */
-  private void keepFinalBuckets(long sourceId) {
-    Catalog catalog = context.transaction().catalog();
-    for (TableDefinition view : catalog.continuousAggregates()) {
-      if (view.continuous() instanceof ContinuousAggregate continuous
-          && continuous.timed().tableId() == sourceId
-          && continuous.finalAfter() == null
-          && AggregateRetention.finalAge(view, catalog) != null) {
+  private void keepFinalBuckets(TableDefinition source) {
+    for (TableDefinition view :
+        AggregateRetention.awaitedBy(source, context.transaction().catalog())) {
+      if (view.id() != source.id()) {
         change().add(new CatalogChange.AlterTable(view.keepingFinalBuckets()));
       }
     }

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +177,126 @@ class RetentionTest {
     assertEquals(100, number("SELECT COUNT(*) FROM daily"));
     assertEquals(100, number("SELECT SUM(n) FROM yearly"));
     assertRefused(LATE);
+  }
+
+  /** Readings for a week, minutes for a month, hours for a quarter, and days for ever. */
+  private void createLevels() {
+    run(session, EXPIRE);
+    String below = "reading";
+    for (String unit : List.of("minute", "hour", "day")) {
+      run(
+          session,
+          "CREATE MATERIALIZED VIEW by_%s REFRESH CONTINUOUS AS SELECT TIME_BUCKET('1 %1$s', at) AS at, SUM(v) AS v FROM %s GROUP BY 1"
+              .formatted(unit, below));
+      below = "by_" + unit;
+    }
+    run(
+        session,
+        "ALTER MATERIALIZED VIEW by_minute SET TIERING ON (at) (HOT, DELETE AFTER INTERVAL '1' MONTH)");
+    run(
+        session,
+        "ALTER MATERIALIZED VIEW by_hour SET TIERING ON (at) (HOT, COLD AFTER INTERVAL '9' DAY, DELETE AFTER INTERVAL '90' DAY)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("long")
+  void eachLevelKeepsItsOwnSpanOfAYearAndCountsEveryRow(boolean sharded) {
+    createReadings(sharded);
+    createLevels();
+    run(session, "CREATE TABLE sent (at TIMESTAMPTZ, v INT)");
+    String rows = " SELECT now() - g * g * INTERVAL '19' MINUTE, g FROM generate_series(1, 20) g";
+    for (int step = 1; step <= 30; step++) {
+      run(session, "INSERT INTO reading" + rows);
+      run(session, "INSERT INTO sent" + rows);
+      after(Duration.ofDays(step % 3 == 0 ? 31 : 2).plusMinutes(step));
+      if (step % 10 == 5) {
+        reopen();
+      }
+      if (step % 5 < 2) {
+        assertLevel("minute", "28 days", "32 days");
+        assertLevel("hour", "90 days", "92 days");
+        assertLevel("day", "9 years", "9 years");
+        assertEquals(0, number("SELECT COUNT(*) FROM reading WHERE at < now() - INTERVAL '8' DAY"));
+      }
+    }
+    assertRefused(LATE);
+    assertEquals(
+        List.of(List.of("COLD")),
+        Sessions.rows(
+            session, "SELECT DISTINCT tier FROM sys.segments WHERE table_name = 'by_hour'"));
+  }
+
+  /** A view has all buckets of one age with the sums of all rows sent, and none beyond another. */
+  private void assertLevel(String unit, String kept, String gone) {
+    String recent = " WHERE at > now() - INTERVAL '" + kept + "' ORDER BY 1";
+    assertEquals(
+        Sessions.rows(
+            session,
+            "SELECT * FROM (SELECT DATE_TRUNC('"
+                + unit
+                + "', at, 'UTC') AS at, SUM(v)::int FROM sent GROUP BY 1)"
+                + recent),
+        Sessions.rows(session, "SELECT at, v::int FROM by_" + unit + recent));
+    assertEquals(
+        0,
+        number("SELECT COUNT(*) FROM by_" + unit + " WHERE at < now() - INTERVAL '" + gone + "'"));
+  }
+
+  @Test
+  void aRowIsTakenIfItsBucketHasExpiredAndNoOtherViewNeedsIt() {
+    createReadings(false);
+    run(session, LOAD);
+    run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY);
+    run(session, "SELECT add_retention_policy('daily', INTERVAL '30 days')");
+    after(Duration.ofSeconds(1));
+    run(session, LATE);
+    assertEquals(101, number("SELECT COUNT(*) FROM reading"));
+    assertEquals(30, number("SELECT COUNT(*) FROM daily"));
+    run(
+        session,
+        "CREATE MATERIALIZED VIEW yearly REFRESH CONTINUOUS AS SELECT TIME_BUCKET('1 year', day) AS year, SUM(n) AS n FROM daily GROUP BY 1");
+    assertRefused(LATE);
+  }
+
+  @Test
+  void theBucketsThatTheRuleOfAViewHasMadeFinalStaySoWithoutIt() {
+    createReadings(false);
+    run(session, LOAD);
+    run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY);
+    run(
+        session,
+        "CREATE MATERIALIZED VIEW weekly REFRESH CONTINUOUS AS SELECT TIME_BUCKET('1 week', day) AS week, SUM(n) AS n FROM daily GROUP BY 1");
+    run(session, "SELECT add_retention_policy('daily', INTERVAL '10 days')");
+    after(Duration.ofSeconds(1));
+    run(session, "SELECT remove_retention_policy('daily')");
+    reopen();
+    run(session, "REFRESH MATERIALIZED VIEW daily WITH NO DATA");
+    run(session, "REFRESH MATERIALIZED VIEW weekly WITH NO DATA");
+    assertTrue(number("SELECT COUNT(*) FROM daily") < 18);
+    assertEquals(100, number("SELECT SUM(n) FROM weekly"));
+    assertRefused(LATE);
+  }
+
+  @Test
+  void aViewExpiresOnlyByItsBucketsAndNotWhileItIsJoined() {
+    createReadings(false);
+    run(
+        session,
+        "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS "
+            + DAILY.replace("COUNT(*)", "MAX(at) AS latest, COUNT(*)"));
+    String rule =
+        "ALTER MATERIALIZED VIEW daily SET TIERING ON (day) (HOT, DELETE AFTER INTERVAL '7' DAY)";
+    String joining =
+        "CREATE MATERIALIZED VIEW joined REFRESH CONTINUOUS AS "
+            + DAILY.replace("reading", "reading JOIN daily ON v = daily.n");
+    assertState(
+        SqlState.FEATURE_NOT_SUPPORTED, () -> run(session, rule.replace("(day)", "(latest)")));
+    run(session, joining);
+    assertState(SqlState.FEATURE_NOT_SUPPORTED, () -> run(session, rule));
+    run(session, "DROP MATERIALIZED VIEW joined");
+    run(session, rule);
+    assertState(SqlState.FEATURE_NOT_SUPPORTED, () -> run(session, joining));
   }
 
   @Test

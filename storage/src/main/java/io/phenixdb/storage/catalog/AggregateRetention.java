@@ -4,12 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the retention rule of a table from emptying the continuous aggregates over it. A view
- * without FINAL AFTER takes the age of that rule, so its buckets are final before their rows
- * expire. Stateless.
+ * Keeps retention rules from emptying the continuous aggregates that read their rows. A view
+ * without FINAL AFTER takes the age of the rule of what it reads, or that of its own rule if it is
+ * shorter. Its buckets are therefore final before anything that they need expires. Stateless.
  */
 public final class AggregateRetention {
   private AggregateRetention() {}
@@ -17,14 +20,50 @@ public final class AggregateRetention {
   /** The age at which the buckets of a continuous aggregate become final, or null for never. */
   public static ContinuousAggregate.@Nullable Age finalAge(TableDefinition view, Catalog catalog) {
     ContinuousAggregate continuous = requireNonNull(view.continuous());
-    if (continuous.finalAfter() == null
-        && catalog.table(continuous.timed().tableId()) instanceof TableDefinition source
-        && source.retention() instanceof TieringDefinition.Step rule
-        && expiresBy(source, continuous.timed())
-        && readsDirectly(view, source, catalog)) {
-      return new ContinuousAggregate.Age(rule.afterMonths(), rule.afterMicros());
+    if (continuous.finalAfter() != null) {
+      return continuous.finalAfter();
     }
-    return continuous.finalAfter();
+    return Stream.concat(Stream.of(view), expiringInputs(view, catalog))
+        .flatMap(table -> Stream.ofNullable(table.retention()))
+        .min(Comparator.comparingDouble(TieringDefinition.Step::roughMicros))
+        .map(rule -> new ContinuousAggregate.Age(rule.afterMonths(), rule.afterMicros()))
+        .orElse(null);
+  }
+
+  /**
+   * The table or the continuous aggregate whose time makes the buckets of a view, if its rows
+   * expire by that time.
+   */
+  private static Stream<TableDefinition> expiringInputs(TableDefinition view, Catalog catalog) {
+    ContinuousAggregate.Source timed = requireNonNull(view.continuous()).timed();
+    Stream<TableDefinition> base =
+        Stream.ofNullable(catalog.table(timed.tableId()))
+            .filter(source -> source.retention() != null && expiresBy(source, timed));
+    Stream<TableDefinition> aggregates =
+        Stream.ofNullable(catalog.binding(view.id(), requireNonNull(view.query())))
+            .flatMap(binding -> binding.references().stream())
+            .flatMap(read -> Stream.ofNullable(catalog.table(read.objectId())))
+            .filter(input -> input.continuous() != null && input.retention() != null);
+    return Stream.concat(base.filter(source -> readsDirectly(view, source, catalog)), aggregates);
+  }
+
+  /**
+   * The continuous aggregates whose buckets must be final before the rows of their time expire in a
+   * table. If the table is such a view itself, it is one of them.
+   */
+  public static List<TableDefinition> awaitedBy(TableDefinition table, Catalog catalog) {
+    return catalog.continuousAggregates().stream()
+        .filter(view ->
+            view.id() == table.id()
+                || expiringInputs(view, catalog).anyMatch(input -> input.id() == table.id()))
+        .toList();
+  }
+
+  /** The rule after whose age a view needs no rows: its own, unless another view reads it. */
+  static TieringDefinition.@Nullable Step lastNeed(TableDefinition view, Catalog catalog) {
+    return view.retention() != null && awaitedBy(view, catalog).size() == 1
+        ? view.retention()
+        : null;
   }
 
   /** Whether a table is a continuous aggregate with rows that its query may no longer return. */

@@ -64,6 +64,7 @@ public final class StaleTable {
    * @param additive whether inserted rows are {@link Kind#ADDED}, or else {@link Kind#CHANGED}
    * @param finalAge as {@link AggregateRetention#finalAge}; it needs the source's rows until then
    * @param hasFinalBuckets as {@link AggregateRetention#mayHaveFinalBuckets}
+   * @param expiry the rule by which older rows do not concern the view, or null
    */
   public record Follower(
       QualifiedName view,
@@ -71,7 +72,8 @@ public final class StaleTable {
       ContinuousAggregate.Source source,
       boolean additive,
       ContinuousAggregate.@Nullable Age finalAge,
-      boolean hasFinalBuckets) {}
+      boolean hasFinalBuckets,
+      TieringDefinition.@Nullable Step expiry) {}
 
   private StaleTable() {}
 
@@ -128,7 +130,8 @@ public final class StaleTable {
                       source,
                       additive,
                       AggregateRetention.finalAge(view, catalog),
-                      AggregateRetention.mayHaveFinalBuckets(view, catalog)));
+                      AggregateRetention.mayHaveFinalBuckets(view, catalog),
+                      AggregateRetention.lastNeed(view, catalog)));
         }
       }
     }

@@ -71,6 +71,11 @@ public record TieringDefinition(int column, List<Step> steps, @NotSent @Nullable
    * @param afterMicros microseconds part of the age
    */
   public record Step(@Nullable Tier tier, long afterMonths, long afterMicros) {
+    /** The age for comparisons, in which a month has 30 days. */
+    public double roughMicros() {
+      return afterMonths * 30.0 * 86_400_000_000L + afterMicros;
+    }
+
     /** The moment that has this step's age at another. */
     public Instant before(Instant now) {
       return now.atOffset(ZoneOffset.UTC)

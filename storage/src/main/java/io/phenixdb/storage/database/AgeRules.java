@@ -3,9 +3,7 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.HistoryTable;
-import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -222,17 +220,15 @@ final class AgeRules {
     return newest;
   }
 
-  /** Continuous aggregates whose buckets become final need the rows of those that are not yet. */
+  /** Continuous aggregates need the rows of the buckets that are not final yet. */
   private long latestNotNeeded(TableDefinition table, Transaction transaction) {
     long latest = Long.MAX_VALUE;
-    for (StaleTable.Follower follower : state.published().catalog().followersOf(table.id())) {
-      if (follower.finalAge() != null
-          && follower.source().timeColumnId() != ContinuousAggregate.Source.NO_TIME) {
-        // One that is newer than the transaction keeps it from committing.
-        TableDefinition stale = transaction.catalog().table(follower.stale().id());
-        Long before = stale == null ? null : Staleness.finalBefore(transaction.read(stale));
-        latest = Math.min(latest, before == null ? Long.MIN_VALUE : before - 1);
-      }
+    for (TableDefinition view : AggregateRetention.awaitedBy(table, state.published().catalog())) {
+      // One that is newer than the transaction keeps it from committing.
+      TableDefinition stale =
+          transaction.catalog().table(Objects.requireNonNull(view.continuous()).staleTableId());
+      Long before = stale == null ? null : Staleness.finalBefore(transaction.read(stale));
+      latest = Math.min(latest, before == null ? Long.MIN_VALUE : before - 1);
     }
     return latest;
   }

@@ -14,10 +14,14 @@ import java.util.Objects;
 record CatalogChecks(TransactionSystem system) {
   private static final int DATABASE_PRIVILEGES_REVISION = 6;
   private static final int REPLICATION_REVISION = 6;
+  private static final int AGGREGATE_RETENTION_REVISION = 6;
 
   void check(CatalogChange change, CatalogVersion after) {
     switch (change) {
-      case CatalogChange.AlterTable alter -> checkKeyColumns(alter.table());
+      case CatalogChange.AlterTable alter -> {
+        checkKeyColumns(alter.table());
+        checkRetention(alter.table());
+      }
       case CatalogChange.CreateVectorIndex create -> {
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         system.factory().create(create.index(), table).close();
@@ -95,6 +99,17 @@ record CatalogChecks(TransactionSystem system) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "CONNECT and TEMPORARY cannot be granted or revoked until all nodes are known to be upgraded");
+    }
+  }
+
+  /** A leader of 0.5.0 would delete buckets that are still needed. */
+  private void checkRetention(TableDefinition table) {
+    if (table.continuous() != null
+        && table.retention() != null
+        && !system.sequencer().log().isReadWith(AGGREGATE_RETENTION_REVISION)) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a continuous aggregate cannot have a DELETE rule until all nodes are known to be upgraded");
     }
   }
 

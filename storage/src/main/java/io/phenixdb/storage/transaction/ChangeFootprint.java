@@ -197,6 +197,9 @@ final class ChangeFootprint {
   private void alter(TableDefinition table) {
     TableDefinition old = requireNonNull(before.table(table.id()));
     define(table, old);
+    if (table.continuous() != null && !Objects.equals(old.retention(), table.retention())) {
+      use(table.continuous().timed().tableId(), LockMode.SHARE_ROW_EXCLUSIVE, false);
+    }
     if (WriteRules.stillHold(old, table)) {
       // Writers must know the age at which the buckets of aggregates become final.
       boolean finalAgeChanges =

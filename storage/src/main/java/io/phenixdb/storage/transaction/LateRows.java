@@ -63,7 +63,9 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
     if (old.length > 0
         && Staleness.finalBefore(transaction.scope().rows().reader(follower.stale()))
             instanceof Long finalBefore) {
-      int[] late = before(times, finalBefore, Arrays.stream(old));
+      long expired = expired(follower, type);
+      int[] late =
+          before(times, finalBefore, Arrays.stream(old).filter(row -> times.get(row) >= expired));
       if (late.length > 0) {
         throw new DatabaseException(
             SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -83,11 +85,20 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
         : RECENT_MICROS;
   }
 
+  /** The buckets of earlier times have expired, so the view misses no such row. */
+  private long expired(Follower follower, DataType type) {
+    return follower.expiry() instanceof TieringDefinition.Step rule
+        ? TieringDefinition.timeAt(rule.before(now()), type, TieringDefinition.LAST_ZONE)
+        : Long.MIN_VALUE;
+  }
+
   private long ago(long micros, DataType type) {
-    Instant then =
-        Instant.EPOCH.plus(
-            transaction.system().sequencer().clockMicros() - micros, ChronoUnit.MICROS);
-    return TieringDefinition.timeAt(then, type, TieringDefinition.LAST_ZONE);
+    return TieringDefinition.timeAt(
+        now().minus(micros, ChronoUnit.MICROS), type, TieringDefinition.LAST_ZONE);
+  }
+
+  private Instant now() {
+    return Instant.EPOCH.plus(transaction.system().sequencer().clockMicros(), ChronoUnit.MICROS);
   }
 
   private static int[] before(LongColumn times, long limit, IntStream rows) {

@@ -242,6 +242,11 @@ public final class AggregateQuery {
     return inputs.stream().map(Input::table).toList();
   }
 
+  /** Those whose time does not make the buckets. */
+  public List<TableDefinition> joinedTables() {
+    return inputs.stream().filter(input -> !input.equals(timed)).map(Input::table).toList();
+  }
+
   /** The ordinal of the column that shows the buckets. */
   public int bucketOrdinal() {
     return bucketOrdinal;

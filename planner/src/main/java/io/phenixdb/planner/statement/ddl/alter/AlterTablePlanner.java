@@ -40,6 +40,7 @@ import io.phenixdb.planner.statement.ddl.replication.ReplicaIdentities;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
+import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.DistributionPlanner;
 import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.statement.ddl.table.LineagePlanner;
@@ -143,6 +144,7 @@ public record AlterTablePlanner(DdlScope scope) {
                 action instanceof SetRowSecurity
                     || action instanceof SetReplicaIdentity
                     || action instanceof SetViewOptions
+                    || (action instanceof SetTiering && found.continuous() != null)
                     || (RenamePlanner.renames(action) && found.continuous() == null))) {
       var unused = scope.names().filledByUsers(statement.table);
     }
@@ -477,6 +479,7 @@ public record AlterTablePlanner(DdlScope scope) {
     TieringClause clause = set.clause;
     draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause, scope);
     AggregateRetention.requireKept(draft.definition(), scope.catalog());
+    ContinuousAggregatePlanner.checkTiering(draft.definition(), set, scope);
   }
 
   private static void addPeriod(Alteration alteration, PeriodDefinition period) {

@@ -41,6 +41,9 @@ final class TimescaleProcedures {
           "refresh_continuous_aggregate",
           "drop_chunks");
 
+  private static final TieringDefinition.Step STAYS_HOT =
+      new TieringDefinition.Step(Tier.HOT, 0, 0);
+
   private final SqlCall call;
   private final DdlScope scope;
   private final boolean selected;
@@ -188,8 +191,7 @@ final class TimescaleProcedures {
     TieringDefinition tiering = tiering();
     List<TieringDefinition.Step> kept =
         tiering.steps().stream().filter(step -> step.tier() != tier).toList();
-    List<TieringDefinition.Step> steps =
-        kept.isEmpty() ? List.of(new TieringDefinition.Step(Tier.HOT, 0, 0)) : kept;
+    List<TieringDefinition.Step> steps = kept.isEmpty() ? List.of(STAYS_HOT) : kept;
     return withResult("remove_tier_step", "boolean")
         .parameter("if_exists", "boolean", "FALSE")
         .with("exists", String.valueOf(kept.size() < tiering.steps().size()))
@@ -206,6 +208,12 @@ final class TimescaleProcedures {
 
   /** A DELETE would also empty the aggregates, which keep their rows in TimescaleDB. */
   private BuiltInProcedure dropChunks() {
+    if (table.continuous() != null) {
+      throw StatementErrors.unsupported(
+          call,
+          "drop_chunks of a continuous aggregate is not supported",
+          "call add_retention_policy");
+    }
     ColumnDefinition time = timeColumn();
     for (TableDefinition view : scope.catalog().tables().values()) {
       if (view.continuous() instanceof ContinuousAggregate aggregate
@@ -247,9 +255,9 @@ final class TimescaleProcedures {
     if (table.tiering() instanceof TieringDefinition tiering) {
       return tiering;
     }
-    if (table.continuous() != null) {
-      throw StatementErrors.unsupported(
-          call, name + " of a continuous aggregate is not supported", null);
+    if (table.continuous() instanceof ContinuousAggregate continuous) {
+      return new TieringDefinition(
+          table.ordinalOf(continuous.bucketColumnId()), List.of(STAYS_HOT), null);
     }
     throw StatementErrors.at(
         call,

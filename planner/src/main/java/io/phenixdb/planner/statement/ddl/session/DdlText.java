@@ -74,7 +74,13 @@ public record DdlText(Catalog catalog) {
           + refresh(table.continuous())
           + " AS "
           + table.query()
-          + (table.unpopulated() ? " WITH NO DATA" : "");
+          + (table.unpopulated() ? " WITH NO DATA" : "")
+          + (table.tiering() instanceof TieringDefinition own
+              ? ";\nALTER MATERIALIZED VIEW "
+                  + ObjectText.name(table.name())
+                  + " SET "
+                  + TieringText.clause(table, own)
+              : "");
     }
     List<String> elements = new ArrayList<>();
     for (ColumnDefinition column : table.columns()) {

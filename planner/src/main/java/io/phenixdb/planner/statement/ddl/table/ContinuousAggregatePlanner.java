@@ -14,9 +14,11 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +41,7 @@ public final class ContinuousAggregatePlanner {
   /** Adds the hidden columns, and what the view follows. */
   public void plan(TableDraft draft, ContinuousRefresh refresh) {
     requireRepeatable();
+    query.joinedTables().forEach(joined -> requireJoinable(joined, draft.name));
     List<AdditiveColumn> additive = AdditiveColumns.of(query, this::type);
     for (int i = draft.columns.size(); i < additive.size(); i++) {
       DataType type =
@@ -71,6 +74,42 @@ public final class ContinuousAggregatePlanner {
     for (ContinuousAggregate.Source read : continuous.sources()) {
       TableDefinition source = Objects.requireNonNull(scope.catalog().table(read.tableId()));
       AggregateRetention.requireKept(source, draft.definition(), query.tables().contains(source));
+    }
+  }
+
+  /**
+   * Refuses a TIERING clause of a continuous aggregate that would break its buckets, or those of
+   * another.
+   */
+  public static void checkTiering(TableDefinition table, SqlNode clause, DdlScope scope) {
+    if (!(table.continuous() instanceof ContinuousAggregate continuous)
+        || !(table.tiering() instanceof TieringDefinition tiering)) {
+      return;
+    }
+    ColumnDefinition bucket = table.columns().get(table.ordinalOf(continuous.bucketColumnId()));
+    if (!table.columns().get(tiering.column()).equals(bucket)) {
+      throw StatementErrors.unsupported(
+          clause,
+          "a continuous aggregate is tiered by its buckets",
+          "write TIERING ON (" + bucket.name() + ")");
+    }
+    DdlScope unrestricted = scope.in(scope.context().unrestricted());
+    for (TableDefinition view : scope.catalog().continuousAggregates()) {
+      if (AggregateQuery.of(view, unrestricted.context(), unrestricted.queries())
+          .joinedTables()
+          .stream()
+          .anyMatch(joined -> joined.id() == table.id())) {
+        requireJoinable(table, view.name());
+      }
+    }
+  }
+
+  private static void requireJoinable(TableDefinition joined, QualifiedName view) {
+    if (joined.continuous() != null && joined.retention() != null) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "the DELETE rule of %s would take rows out of the continuous aggregate %s, which joins it"
+              .formatted(joined.name(), view));
     }
   }
 

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans the TIERING clause of a table. */
 public final class TieringPlanner {
-  private static final long MICROS_PER_DAY = 86_400_000_000L;
-
   private TieringPlanner() {}
 
   /** The clause over the columns of a draft. */
@@ -112,7 +110,7 @@ public final class TieringPlanner {
 
   private static void requireOlder(
       TierStep node, TieringDefinition.@Nullable Step before, TieringDefinition.Step step) {
-    if (age(step) < 0) {
+    if (step.roughMicros() < 0) {
       throw StatementErrors.at(
           node, SqlState.INVALID_ARGUMENT, "the age of a tier step must not be negative");
     }
@@ -129,17 +127,12 @@ public final class TieringPlanner {
           SqlState.INVALID_OBJECT_DEFINITION,
           "rows only move to colder tiers, so " + step.tier() + " cannot follow " + before.tier());
     }
-    if (age(step) <= age(before)) {
+    if (step.roughMicros() <= before.roughMicros()) {
       throw StatementErrors.at(
           node,
           SqlState.INVALID_OBJECT_DEFINITION,
           "the steps of TIERING must grow in age: write AFTER with a longer interval");
     }
-  }
-
-  /** A comparable age: a month counts 30 days. */
-  private static double age(TieringDefinition.Step step) {
-    return step.afterMonths() * 30.0 * MICROS_PER_DAY + step.afterMicros();
   }
 
   /**
