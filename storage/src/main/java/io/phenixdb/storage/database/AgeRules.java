@@ -28,8 +28,11 @@ import io.phenixdb.storage.table.RowIdList;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +46,17 @@ import java.util.function.ToLongFunction;
  * the tier of their age. Rows move outwards alone: what a user has moved further out stays there.
  */
 final class AgeRules {
+  /** A batch waits for this share of its step's age, and at most for {@link #LONGEST_WAIT}. */
+  private static final double WAIT_SHARE = 0.1;
+
+  private static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
+  /** When the rows that are due move. */
+  enum Moves {
+    AT_ONCE,
+    /** Together, once one of them has waited: each move rewrites the segments that it cuts. */
+    BATCHED
+  }
 
   private final DatabaseState state;
   private final TransactionSystem transactions;
@@ -69,7 +83,7 @@ final class AgeRules {
   }
 
   /** Applies the clauses of all tables; returns the number of rows moved or deleted. */
-  long apply() {
+  long apply(Moves moves) {
     LongAdder changed = new LongAdder();
     for (TableDefinition table : state.published().catalog().storedTables()) {
       TieringDefinition tiering = table.tiering();
@@ -80,7 +94,7 @@ final class AgeRules {
         upkeep.run(table, "retention", () -> retain(table, changed));
       }
       if (tiering.steps().getFirst().tier() != null) {
-        changed.add(upkeep.run(table, "tiering", () -> move(table)));
+        changed.add(upkeep.run(table, "tiering", () -> move(table, moves)));
       }
     }
     return changed.sum();
@@ -152,28 +166,17 @@ final class AgeRules {
     return true;
   }
 
-  private long move(TableDefinition table) {
-    TieringDefinition tiering = Objects.requireNonNull(table.tiering());
+  private long move(TableDefinition table, Moves moves) {
     long moved = 0;
     // The outermost tier first: a row that belongs there is moved once.
-    for (TieringDefinition.Step step : tiering.steps().reversed()) {
+    for (TieringDefinition.Step step : Objects.requireNonNull(table.tiering()).steps().reversed()) {
       Tier target = step.tier();
-      if (target == null || target == Tier.HOT) {
+      if (target == null
+          || target == Tier.HOT
+          || (moves == Moves.BATCHED && due(table, step, target, waitOf(step)).size() == 0)) {
         continue;
       }
-      RowIdSet due = new RowIdSet();
-      try (Transaction transaction = transactions.beginUnrecorded(true)) {
-        if (table.equals(transaction.catalog().table(table.id()))) {
-          Set<Tier> nearer = EnumSet.range(Tier.HOT, Tier.values()[target.ordinal() - 1]);
-          var _ =
-              scan(
-                  table,
-                  transaction,
-                  nearer,
-                  threshold(table, step, tiering.zoneOfMoves()),
-                  due::add);
-        }
-      }
+      RowIdSet due = due(table, step, target, Duration.ZERO);
       if (due.size() > 0) {
         moved +=
             mover.applyAsLong(
@@ -185,6 +188,31 @@ final class AgeRules {
       }
     }
     return moved;
+  }
+
+  private static Duration waitOf(TieringDefinition.Step step) {
+    Duration wait = Duration.of((long) (step.roughMicros() * WAIT_SHARE), ChronoUnit.MICROS);
+    return wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT;
+  }
+
+  /** The rows of nearer tiers that have had the age of a step for some time. */
+  private RowIdSet due(
+      TableDefinition table, TieringDefinition.Step step, Tier target, Duration since) {
+    RowIdSet due = new RowIdSet();
+    try (Transaction transaction = transactions.beginUnrecorded(true)) {
+      if (table.equals(transaction.catalog().table(table.id()))) {
+        Set<Tier> nearer = EnumSet.range(Tier.HOT, Tier.values()[target.ordinal() - 1]);
+        ZoneId zone = Objects.requireNonNull(table.tiering()).zoneOfMoves();
+        var _ =
+            scan(
+                table,
+                transaction,
+                nearer,
+                threshold(table, step, clock.instant().minus(since), zone),
+                due::add);
+      }
+    }
+    return due;
   }
 
   /**
@@ -242,13 +270,15 @@ final class AgeRules {
         threshold(
             table,
             Objects.requireNonNull(table.retention()),
+            clock.instant(),
             isHistory ? ZoneOffset.UTC : TieringDefinition.LAST_ZONE);
     return ageColumn(table).type().kind() == TypeKind.DATE ? reached - 1 : reached;
   }
 
-  /** The largest value of the age column that has a step's age by now in a time zone. */
-  private long threshold(TableDefinition table, TieringDefinition.Step step, ZoneId zone) {
-    return TieringDefinition.timeAt(step.before(clock.instant()), ageColumn(table).type(), zone);
+  /** The largest value of the age column that has a step's age at a moment, in a time zone. */
+  private static long threshold(
+      TableDefinition table, TieringDefinition.Step step, Instant now, ZoneId zone) {
+    return TieringDefinition.timeAt(step.before(now), ageColumn(table).type(), zone);
   }
 
   private static ColumnDefinition ageColumn(TableDefinition table) {

@@ -63,7 +63,10 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
     }
     background.poll("heat", HEAT_PAUSE_MILLIS, activity, engine::followHeat);
     if (first || parts.log().isShared()) {
-      background.repeat("tiers", POLICY_PAUSE_MILLIS, engine.tiering()::applyPolicies);
+      background.repeat(
+          "tiers",
+          POLICY_PAUSE_MILLIS,
+          () -> engine.tiering().applyPolicies(AgeRules.Moves.BATCHED));
     }
     background.repeat("keys", KEYS_PAUSE_MILLIS, maintenance::saveKeys);
     if (remote != null) {

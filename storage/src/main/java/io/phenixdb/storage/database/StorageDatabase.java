@@ -516,7 +516,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   @Override
   public long applyTierPolicies() {
     checkWritable();
-    return tiering.applyPolicies();
+    return tiering.applyPolicies(AgeRules.Moves.AT_ONCE);
   }
 
   @Override

@@ -61,14 +61,14 @@ final class Tiering {
   }
 
   /** As {@link StorageEngine#applyTierPolicies}. */
-  long applyPolicies() {
+  long applyPolicies(AgeRules.Moves moves) {
     if (shared != null) {
       shared.retry();
     }
     if (parts.shard().number() > 0 || (!mayWrite() && parts.transactions().isCoordinated())) {
       return 0; // The leader of shard 0 does it for all shards.
     }
-    return ageRules.apply() + (mayWrite() ? policies.getAsLong() : 0);
+    return ageRules.apply(moves) + (mayWrite() ? policies.getAsLong() : 0);
   }
 
   private boolean mayWrite() {

@@ -45,7 +45,7 @@ public interface TierControl {
 
   /**
    * Applies the TIERING clauses and the tier policies of all tables as of now; returns rows moved
-   * or deleted. A background thread calls it too.
+   * or deleted. A background thread does so too, but moves rows by their age in batches.
    */
   long applyTierPolicies();
 

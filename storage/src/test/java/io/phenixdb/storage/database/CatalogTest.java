@@ -28,6 +28,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -317,5 +318,35 @@ class CatalogTest {
       assertEquals(Map.of(1L, "COLD", 2L, "WARM", 3L, "WARM", 4L, "COLD", 6L, "HOT"), tiers);
       reopen();
     }
+  }
+
+  @Test
+  void inTheBackgroundRowsMoveTogetherAndExpireOnTime() {
+    MovingClock moving = new MovingClock();
+    clock = moving;
+    reopen();
+    long hour = DAY / 24;
+    List<TieringDefinition.Step> steps =
+        List.of(
+            new TieringDefinition.Step(Tier.COLD, 0, 10 * hour),
+            new TieringDefinition.Step(null, 0, 20 * hour));
+    TableDefinition aging =
+        Tables.table(4, "aging")
+            .with("added", DataType.TIMESTAMP_TZ)
+            .tiering(new TieringDefinition(0, steps, null))
+            .define();
+    change(new CatalogChange.CreateTable(aging));
+    long now = moving.millis() * 1000;
+    Tables.insert(engine, aging, row(now), row(now + hour / 2), row(now + 2 * hour));
+    Tiering tiering = ((ShardedEngine) engine).shard(0).tiering();
+    Map<Integer, Long> changedByMinute = new TreeMap<>();
+    for (int minute = 30; minute <= 20 * 60; minute += 30) {
+      moving.advance(Duration.ofMinutes(30));
+      long changed = tiering.applyPolicies(AgeRules.Moves.BATCHED);
+      if (changed > 0) {
+        changedByMinute.put(minute, changed);
+      }
+    }
+    assertEquals(Map.of(11 * 60, 2L, 13 * 60, 1L, 20 * 60, 1L), changedByMinute);
   }
 }
