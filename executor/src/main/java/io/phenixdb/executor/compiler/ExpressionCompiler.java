@@ -12,6 +12,8 @@ import io.phenixdb.executor.expression.SlicedEvaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.function.comparison.InListEvaluator;
 import io.phenixdb.executor.operator.CompiledPlan;
+import io.phenixdb.executor.operator.json.DocumentAccess;
+import io.phenixdb.executor.operator.json.PathEvaluator;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -20,7 +22,10 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +62,21 @@ public final class ExpressionCompiler {
           compileEach(expression), step.column(), compileEach(step.seconds()));
     }
     int column = parametersAreColumns ? ReadColumn.NONE : ReadColumn.of(expression);
-    return column == ReadColumn.NONE
-        ? compile(expression, this::compile)
-        : new PerValueEvaluator(compileEach(expression), column);
+    if (column == ReadColumn.NONE) {
+      return compile(expression, this::compile);
+    }
+    Set<DocumentAccess> accesses = new HashSet<>();
+    BitSet whole = new BitSet();
+    DocumentAccess.find(expression, accesses::add, whole::set);
+    boolean ofOneAccess = accesses.size() == 1 && whole.isEmpty();
+    Evaluator evaluator =
+        new PerValueEvaluator(
+            compile(
+                expression, accesses.isEmpty() || ofOneAccess ? this::compileEach : this::compile),
+            column);
+    return ofOneAccess
+        ? new PathEvaluator(expression, accesses.iterator().next(), evaluator, this::compile)
+        : evaluator;
   }
 
   /** Compiles an expression whose parts are not to be wrapped. */

@@ -275,8 +275,8 @@ public final class PlanCompiler implements PlanRunner {
           expressions.compile(filter.condition()));
     }
     return switch (plan) {
-      case PhysicalPlan.SegmentScan scan -> scan(scan, scan);
-      case PhysicalPlan.IndexScan index -> indexScan(index);
+      case PhysicalPlan.SegmentScan scan -> scan(scan, scan, read);
+      case PhysicalPlan.IndexScan index -> indexScan(index, read);
       case PhysicalPlan.KeyLookup lookup ->
           new KeyLookupOperator(
               lookup,
@@ -507,19 +507,22 @@ public final class PlanCompiler implements PlanRunner {
     };
   }
 
-  private SegmentScanOperator scan(PhysicalPlan.SegmentScan scan, PhysicalPlan counted) {
+  private SegmentScanOperator scan(
+      PhysicalPlan.SegmentScan scan, PhysicalPlan counted, ReadColumns read) {
     return new SegmentScanOperator(
         scan,
         counted,
         ranges(scan.ranges(), expressions),
         expressions.compileOptional(scan.filter()),
-        SampledRuns.of(scan, expressions::compile));
+        SampledRuns.of(scan, expressions::compile),
+        read.paths(scan.filter(), expressions));
   }
 
-  private Operator indexScan(PhysicalPlan.IndexScan plan) {
-
+  private Operator indexScan(PhysicalPlan.IndexScan plan, ReadColumns read) {
     PhysicalPlan.SegmentScan scan = plan.order() == null ? plan.scan() : plan.scan().withRowIds();
-    IndexScanOperator rows = new IndexScanOperator(plan, scan(scan, plan), expressions::compile);
+    ReadColumns needed = plan.order() == null && plan.skip() == null ? read : ReadColumns.all(scan);
+    IndexScanOperator rows =
+        new IndexScanOperator(plan, scan(scan, plan, needed), expressions::compile);
     if (plan.skip() != null) {
       return new SkipScanOperator(plan, rows, expressions::compile);
     }

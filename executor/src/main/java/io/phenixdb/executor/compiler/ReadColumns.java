@@ -5,6 +5,8 @@ import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.executor.operator.json.DocumentAccess;
+import io.phenixdb.executor.operator.json.ScannedPaths;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
@@ -16,25 +18,31 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of an operator's output that later operators read. The others, such as the keys of an
- * earlier join, need not be copied when rows are buffered or selected. Immutable.
+ * earlier join, need not be copied when rows are buffered or selected. Of a JSONB column they may
+ * read only some paths, and the documents may then lack the others. Immutable.
  */
 final class ReadColumns {
-  private final BitSet columns;
+  private final BitSet columns = new BitSet();
 
-  private ReadColumns(BitSet columns) {
-    this.columns = columns;
-  }
+  /** The columns that are read in other ways than by the accesses. */
+  private final BitSet whole = new BitSet();
+
+  private final List<DocumentAccess> accesses = new ArrayList<>();
+
+  private ReadColumns() {}
 
   /** Every column of a plan. */
   static ReadColumns all(PhysicalPlan plan) {
-    BitSet columns = new BitSet();
-    columns.set(0, plan.columns().size());
-    return new ReadColumns(columns);
+    ReadColumns read = new ReadColumns();
+    read.columns.set(0, plan.columns().size());
+    read.whole.or(read.columns);
+    return read;
   }
 
   Set<Integer> positions() {
@@ -48,27 +56,29 @@ final class ReadColumns {
 
   /** Of the input of a projection; what it computes it does for all, since that may fail. */
   ReadColumns below(PhysicalPlan.Project project) {
-    BitSet read = new BitSet();
-    for (int i = 0; i < project.expressions().size(); i++) {
-      if (!skips(project, i)) {
-        add(project.expressions().get(i), read);
+    List<Expression> results = project.expressions();
+    ReadColumns read =
+        moved(i -> results.get(i) instanceof Expression.Column column ? column.index() : -1);
+    for (int i = 0; i < results.size(); i++) {
+      if (!(results.get(i) instanceof Expression.Column) && !skips(project, i)) {
+        read.add(results.get(i));
       }
     }
-    return new ReadColumns(read);
+    return read;
   }
 
   /** Of the input of an aggregate. */
   static ReadColumns below(PhysicalPlan.Aggregate aggregate) {
-    BitSet read = new BitSet();
-    aggregate.groupBy().forEach(read::set);
+    ReadColumns read = new ReadColumns();
+    aggregate.groupBy().forEach(read::add);
     for (AggregateCall call : aggregate.calls()) {
-      call.arguments().forEach(read::set);
-      call.ordering().forEach(key -> read.set(key.column()));
+      call.arguments().forEach(read::add);
+      call.ordering().forEach(key -> read.add(key.column()));
       if (call.filter() >= 0) {
-        read.set(call.filter());
+        read.add(call.filter());
       }
     }
-    return new ReadColumns(read);
+    return read;
   }
 
   /** Of the input of a join by lookups. */
@@ -118,45 +128,57 @@ final class ReadColumns {
     return new ConstantEvaluator(number ? (Object) 0L : null, type);
   }
 
+  /** The paths that a scan with a filter is to read, if these are its columns. */
+  ScannedPaths paths(@Nullable Expression filter, ExpressionCompiler expressions) {
+    return new ScannedPaths(filter, accesses, whole, expressions::compile);
+  }
+
   /** Of the left columns and the right ones behind them. */
   private ReadColumns ofPairs(PhysicalPlan.HashJoin join) {
     boolean rightAlone = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
     int first = rightAlone ? join.left().columns().size() : 0;
-    BitSet read = new BitSet();
-    columns.stream().forEach(column -> read.set(first + column));
-    return new ReadColumns(read).and(join.condition());
+    return moved(column -> first + column).and(join.condition());
   }
 
   private ReadColumns side(int first, PhysicalPlan side, List<Expression> keys) {
-    BitSet read = columns.get(first, first + side.columns().size());
-    keys.forEach(key -> add(key, read));
-    return new ReadColumns(read);
+    ReadColumns read =
+        moved(column -> column < first + side.columns().size() ? column - first : -1);
+    keys.forEach(read::add);
+    return read;
   }
 
   private ReadColumns and(@Nullable Expression expression) {
-    BitSet read = (BitSet) columns.clone();
+    ReadColumns read = moved(column -> column);
     if (expression != null) {
-      add(expression, read);
+      read.add(expression);
     }
-    return new ReadColumns(read);
+    return read;
   }
 
-  private static void add(Expression expression, BitSet read) {
-    switch (expression) {
-      case Expression.Column column -> read.set(column.index());
-      case Expression.Call call -> call.arguments().forEach(argument -> add(argument, read));
-      case Expression.Cast cast -> add(cast.operand(), read);
-      case Expression.Case choice -> {
-        choice.conditions().forEach(condition -> add(condition, read));
-        choice.results().forEach(result -> add(result, read));
-        add(choice.otherwise(), read);
+  /** A copy with other positions. It lacks the columns whose new position is negative. */
+  private ReadColumns moved(IntUnaryOperator position) {
+    ReadColumns read = new ReadColumns();
+    whole.stream().map(position).filter(column -> column >= 0).forEach(read::add);
+    for (DocumentAccess access : accesses) {
+      int column = position.applyAsInt(access.column());
+      if (column >= 0) {
+        read.add(access.in(column));
       }
-      case Expression.InList list -> add(list.operand(), read);
-      case Expression.Constant _,
-          Expression.Parameter _,
-          Expression.ScalarSubquery _,
-          Expression.ExistsSubquery _,
-          Expression.NextValue _ -> {}
     }
+    return read;
+  }
+
+  private void add(Expression expression) {
+    DocumentAccess.find(expression, this::add, this::add);
+  }
+
+  private void add(DocumentAccess access) {
+    columns.set(access.column());
+    accesses.add(access);
+  }
+
+  private void add(int column) {
+    columns.set(column);
+    whole.set(column);
   }
 }

@@ -59,14 +59,15 @@ public interface Evaluator {
   /**
    * Whether {@link #narrow} can be called: the expression compares columns of the input as they are
    * with constants or with each other, which costs less for all rows at once than for some of them
-   * one by one.
+   * one by one. The paths that a segment keeps of JSONB documents count as columns.
    */
   default boolean narrows() {
     return false;
   }
 
   /**
-   * As {@link #filter}, for rows named by bits; never fails for a row. Only where {@link #narrows}.
+   * As {@link #filter}, for rows named by bits; never fails for another row. Only where {@link
+   * #narrows}.
    *
    * @param mask a bit a row of {@code input}; those of rows that are not kept are cleared
    * @return how many are left

@@ -56,7 +56,7 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements S
     int kept = count;
     long[] mask = null;
     List<Evaluator> later = new ArrayList<>();
-    for (Evaluator operand : operands) {
+    for (Evaluator operand : count < input.size() ? operands : narrowingOrder()) {
       if (count < input.size()
           || !operand.narrows()
           || !(later.isEmpty() || operand.neverFails())) {
@@ -73,6 +73,16 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements S
       kept = operand.filter(input, positions, kept, context);
     }
     return kept;
+  }
+
+  /** The operands of AND; first those that narrow a mask and need no guard, which are cheapest. */
+  private List<Evaluator> narrowingOrder() {
+    List<Evaluator> ordered = new ArrayList<>(operands.size());
+    int cheap = 0;
+    for (Evaluator operand : operands) {
+      ordered.add(operand.narrows() && operand.neverFails() ? cheap++ : ordered.size(), operand);
+    }
+    return ordered;
   }
 
   @Override
@@ -96,7 +106,7 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements S
       return narrowByAny(input, mask, context);
     }
     int left = input.size();
-    for (Evaluator operand : operands) {
+    for (Evaluator operand : narrowingOrder()) {
       left = left == 0 ? 0 : operand.narrow(input, mask, context);
     }
     return left;

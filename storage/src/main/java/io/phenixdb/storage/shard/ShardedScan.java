@@ -50,7 +50,8 @@ final class ShardedScan implements BatchCursor {
         blocks,
         firstRowId,
         request.runs() instanceof LongPredicate runs ? run -> runs.test(firstRun + run) : null,
-        request.top());
+        request.top(),
+        request.paths());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.PathRequest;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
@@ -265,6 +266,16 @@ final class ShardedTableReader implements TableReader {
         count,
         columns,
         (shard, local) -> on(shard).peek(local, local.length, columns, statistics));
+  }
+
+  @Override
+  public Batch peekPaths(
+      long[] rowIds, int[] columns, List<PathRequest> paths, ScanStatistics statistics) {
+    return fetch(
+        rowIds,
+        rowIds.length,
+        columns,
+        (shard, local) -> on(shard).peekPaths(local, columns, paths, statistics));
   }
 
   private Batch fetch(

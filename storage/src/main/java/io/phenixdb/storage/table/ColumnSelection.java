@@ -124,6 +124,12 @@ public record ColumnSelection(
    * @param rowIds the ids of the first rows, as many as are asked for
    */
   public Batch read(RowBlock block, int rows, IntFunction<LongColumn> rowIds) {
+    return read(block, rows, rowIds, new ColumnVector[ids.length]);
+  }
+
+  /** As {@link #read(RowBlock, int, IntFunction)}, with the columns that are known already. */
+  Batch read(
+      RowBlock block, int rows, IntFunction<LongColumn> rowIds, @Nullable ColumnVector[] known) {
     ColumnVector[] columns = new ColumnVector[ids.length];
     for (int i = 0; i < columns.length; i++) {
       columns[i] =
@@ -131,7 +137,7 @@ public record ColumnSelection(
             case ScanRequest.ROW_ID -> rowIds.apply(rows);
             case ScanRequest.TIER -> tierColumn(block.tierName(), rows);
             case ScanRequest.WRITTEN, ScanRequest.LAST_READ -> RowUse.column(ids[i], block, rows);
-            default -> column(i, block, rows);
+            default -> known[i] instanceof ColumnVector given ? given : column(i, block, rows);
           };
     }
     return Batch.of(rows, columns);
@@ -164,7 +170,7 @@ public record ColumnSelection(
       columns[i] =
           switch (ids[i]) {
             case ScanRequest.ROW_ID ->
-                new LongColumn(types[i], Arrays.copyOf(rowIds, count), null, count);
+                new LongColumn(DataType.BIGINT, Arrays.copyOf(rowIds, count), null, count);
             case ScanRequest.TIER -> {
               ColumnBuilder tiers = new ColumnBuilder(DataType.VARCHAR);
               for (int row = 0; row < count; row++) {

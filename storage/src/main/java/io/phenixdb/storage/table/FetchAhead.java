@@ -3,7 +3,9 @@ package io.phenixdb.storage.table;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.table.segment.Segment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ final class FetchAhead {
 
   private final int count;
   private final IntFunction<@Nullable ScanUnit> units;
-  private final int[] columnIds;
+  private final Function<RowBlock, int[]> columnIds;
   private long windowBytes = REQUEST_BYTES;
   private long askedBytes;
   private int asked;
@@ -28,8 +30,10 @@ final class FetchAhead {
    *
    * @param units those that it reads, by their number below {@code count}; null for what it passes
    *     over
+   * @param columnIds those that it reads in a block
    */
-  FetchAhead(int count, IntFunction<@Nullable ScanUnit> units, int[] columnIds) {
+  FetchAhead(
+      int count, IntFunction<@Nullable ScanUnit> units, Function<RowBlock, int[]> columnIds) {
     this.count = count;
     this.units = units;
     this.columnIds = columnIds;
@@ -57,28 +61,31 @@ final class FetchAhead {
    */
   private void askForSome() {
     Segment segment = null;
+    int[] ids = {};
     List<Integer> blocks = new ArrayList<>();
     long bytes = 0;
     for (; asked < count && bytes < REQUEST_BYTES; asked++) {
       ScanUnit unit = units.apply(asked);
       if (unit instanceof SegmentPlace.SegmentBlock block && unit.block().tier() == Tier.COLD) {
-        if (segment != null && segment != block.segment()) {
+        int[] own = columnIds.apply(block);
+        if (segment != null && (segment != block.segment() || !Arrays.equals(ids, own))) {
           break;
         }
+        ids = own;
         segment = block.segment();
         blocks.add(block.number());
         bytes += bytes(unit);
       }
     }
     if (segment != null) {
-      segment.fetchAhead(blocks, columnIds);
+      segment.fetchAhead(blocks, ids);
       askedBytes += bytes;
     }
   }
 
   private long bytes(ScanUnit unit) {
     long bytes = 0;
-    for (int columnId : columnIds) {
+    for (int columnId : columnIds.apply(unit.block())) {
       bytes += columnId < 0 ? 0 : unit.encodedBytes(columnId);
     }
     return bytes;

@@ -55,6 +55,26 @@ final class ScatteredRows {
     this.blocks = Arrays.copyOf(distinct, found);
   }
 
+  /** The distinct blocks. Not to be changed. */
+  RowBlock[] blocks() {
+    return blocks;
+  }
+
+  /** For each row, its block among the {@link #blocks}. Not to be changed. */
+  int[] groups() {
+    return groups;
+  }
+
+  /** The positions of the rows in one of the {@link #blocks}, in the order of the rows. */
+  int[] positionsIn(int group) {
+    return positions().inBlock()[group];
+  }
+
+  /** For a row, its place among the {@link #positionsIn} its block. */
+  int rank(int row) {
+    return positions().ranks()[row];
+  }
+
   /** A column of the rows, in their order. */
   ColumnVector column(ColumnSelection selection, int column) {
     @Nullable ColumnVector[] whole = selection.resident(column, blocks);

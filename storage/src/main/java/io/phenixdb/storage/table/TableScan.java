@@ -33,7 +33,7 @@ public final class TableScan implements BatchCursor {
   private static final int MIN_BLOCKS = 4;
 
   private final List<Slice> slices;
-  private final ColumnSelection columns;
+  private final PathSelection columns;
   private final long snapshot;
   private final @Nullable LongPredicate hidden;
   private final ScanRequest request;
@@ -61,7 +61,7 @@ public final class TableScan implements BatchCursor {
       @Nullable LongPredicate hidden,
       ScanRequest request,
       ScanStatistics statistics) {
-    this.columns = columns;
+    this.columns = new PathSelection(columns, request.paths());
     this.rangeColumnIds =
         request.ranges().stream()
             .mapToInt(range -> table.columns().get(range.column()).id())
@@ -350,8 +350,9 @@ public final class TableScan implements BatchCursor {
         return true;
       }
     }
-    return request.top() instanceof ScanRequest.Top(int _, TopBound bound)
-        && bound.excludes(firstRank(unit, bound));
+    return (request.top() instanceof ScanRequest.Top(int _, TopBound bound)
+            && bound.excludes(firstRank(unit, bound)))
+        || columns.excludes(unit.block());
   }
 
   private @Nullable ScanUnit wanted(int slice) {
@@ -365,7 +366,7 @@ public final class TableScan implements BatchCursor {
     RemoteUse before = block.use();
     FetchAhead fetches = ahead;
     if (fetches == null) {
-      fetches = new FetchAhead(slices.size(), this::wanted, columns.ids());
+      fetches = new FetchAhead(slices.size(), this::wanted, columns::ids);
       ahead = fetches;
     }
     fetches.reading(next - 1, slice.unit());
@@ -400,7 +401,7 @@ public final class TableScan implements BatchCursor {
 
   private long encodedBytes(ScanUnit unit) {
     long bytes = 0;
-    for (int columnId : columns.ids()) {
+    for (int columnId : columns.ids(unit.block())) {
       bytes += columnId < 0 ? 0 : unit.encodedBytes(columnId);
     }
     return bytes;
@@ -412,7 +413,7 @@ public final class TableScan implements BatchCursor {
     Arrays.fill(blocks, unit.block());
     return new LocatedRows(
             Arrays.stream(positions).mapToLong(unit::rowId).toArray(), blocks, positions)
-        .split(columns).stream().map(rows -> rows.read(columns)).iterator();
+        .split(columns.columns()).stream().map(rows -> rows.read(columns.columns())).iterator();
   }
 
   private int withoutHidden(ScanUnit unit, int[] positions, int count) {

@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.PathRequest;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -96,6 +97,12 @@ final class RecordingReader implements TableReader {
   @Override
   public Batch peek(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
     return reader.peek(rowIds, count, columns, statistics);
+  }
+
+  @Override
+  public Batch peekPaths(
+      long[] rowIds, int[] columns, List<PathRequest> paths, ScanStatistics statistics) {
+    return reader.peekPaths(rowIds, columns, paths, statistics);
   }
 
   @Override

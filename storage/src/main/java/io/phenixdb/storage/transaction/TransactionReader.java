@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.engine.RemoteWait;
+import io.phenixdb.storage.engine.read.PathRequest;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
@@ -24,6 +25,7 @@ import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.LocatedRows;
+import io.phenixdb.storage.table.PathSelection;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableScan;
@@ -485,6 +487,20 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public Batch peek(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
     return fetch(rowIds, count, columns, statistics, false);
+  }
+
+  @Override
+  public Batch peekPaths(
+      long[] rowIds, int[] columns, List<PathRequest> paths, ScanStatistics statistics) {
+    if (paths.isEmpty()) {
+      return peek(rowIds, rowIds.length, columns, statistics);
+    }
+    LocatedRows rows = locate(rowIds, rowIds.length);
+    countTiers(rows.blocks(), rowIds.length, statistics);
+    PathSelection selection = new PathSelection(ColumnSelection.of(table, columns), paths);
+    return cold(rows.blocks(), rowIds.length) instanceof RowBlock cold
+        ? readCold(cold, statistics, () -> selection.read(rows))
+        : selection.read(rows);
   }
 
   @Override

@@ -3,10 +3,15 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.storage.column.json.Shredder;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which top-level members of a document a function reads, and removes the others. */
@@ -70,6 +75,49 @@ public final class JsonMembers {
       JsonPath.members(contained.document(), contained.start(), (name, _) -> names.add(name));
     }
     return true;
+  }
+
+  /**
+   * The paths in an object that lead to anything but an object with members. Each has its string in
+   * UTF-8, its number as a BigDecimal, or null for any other value. Other documents have none.
+   */
+  public static Map<List<String>, @Nullable Object> leaves(byte[] json) {
+    JsonBytes document = new JsonBytes(json, 0, json.length, false);
+    Map<List<String>, @Nullable Object> leaves = new HashMap<>();
+    addLeaves(document, document.root(), List.of(), leaves);
+    return leaves;
+  }
+
+  private static void addLeaves(
+      JsonBytes document,
+      int value,
+      List<String> path,
+      Map<List<String>, @Nullable Object> leaves) {
+    char kind = document.kind(value);
+    if (kind == '{'
+        && document.first(value) != JsonBytes.NONE
+        && path.size() <= Shredder.MAX_DEPTH) {
+      for (Map.Entry<String, Integer> member : document.members(value).entrySet()) {
+        List<String> longer = Stream.concat(path.stream(), Stream.of(member.getKey())).toList();
+        addLeaves(document, member.getValue(), longer, leaves);
+      }
+    } else if (!path.isEmpty()) {
+      leaves.put(
+          path,
+          switch (JsonAccess.typeOf(kind)) {
+            case "string" -> document.string(value).getBytes(StandardCharsets.UTF_8);
+            case "number" -> number(document.json(value));
+            default -> null;
+          });
+    }
+  }
+
+  private static @Nullable BigDecimal number(String json) {
+    try {
+      return new BigDecimal(json);
+    } catch (NumberFormatException exponentOverflows) {
+      return null;
+    }
   }
 
   /** An object with only some of its members. Any other document stays as it is. */

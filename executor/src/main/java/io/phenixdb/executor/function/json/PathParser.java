@@ -10,6 +10,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,7 +61,11 @@ final class PathParser {
     } catch (DatabaseException invalid) {
       return null; // Its evaluation reports the error.
     }
-    return parser.rootMembers.size() == parser.roots ? parser.rootMembers : null;
+    // The ids that keyvalue() gives depend on all members.
+    return parser.rootMembers.size() == parser.roots
+            && !text.toLowerCase(Locale.ROOT).contains("keyvalue")
+        ? parser.rootMembers
+        : null;
   }
 
   private JsonPath path() {

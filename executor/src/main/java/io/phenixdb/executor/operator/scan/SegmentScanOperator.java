@@ -10,6 +10,7 @@ import io.phenixdb.executor.operator.JoinFilter;
 import io.phenixdb.executor.operator.KeyFilterOperator;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.json.ScannedPaths;
 import io.phenixdb.executor.value.hash.KeyIndex;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.ArrayColumn;
@@ -52,6 +53,7 @@ public final class SegmentScanOperator implements Operator {
   private final List<Range> ranges;
   private final @Nullable Evaluator filter;
   private final @Nullable SampledRuns sample;
+  private final ScannedPaths paths;
   private final int[] columns;
   private final ScanRequest plain;
   private final ScanRequest.@Nullable Top top;
@@ -66,7 +68,9 @@ public final class SegmentScanOperator implements Operator {
       PhysicalPlan counted,
       List<Range> ranges,
       @Nullable Evaluator filter,
-      @Nullable SampledRuns sample) {
+      @Nullable SampledRuns sample,
+      ScannedPaths paths) {
+    this.paths = paths;
     this.sample = sample;
     this.plan = plan;
     this.counted = counted;
@@ -80,6 +84,7 @@ public final class SegmentScanOperator implements Operator {
   private SegmentScanOperator(
       SegmentScanOperator like, List<Range> ranges, ScanRequest.@Nullable Top top) {
     this.sample = like.sample;
+    this.paths = like.paths;
     this.plan = like.plan;
     this.counted = like.counted;
     this.ranges = List.copyOf(ranges);
@@ -198,7 +203,9 @@ public final class SegmentScanOperator implements Operator {
     if (request != null && top != null && (splits(context) || context.perturbation().isActive())) {
       request = request.ofTop(top);
     }
-    return request == null || sample == null ? request : sample.narrowed(request, context);
+    return request == null
+        ? null
+        : paths.in(sample == null ? request : sample.narrowed(request, context), context);
   }
 
   private @Nullable ScanRequest inRanges(ExecutionContext context) {

@@ -128,16 +128,18 @@ public final class CandidateFilter {
     if (asked != null && known(asked) != null) {
       return false;
     }
+    if (asked != null && !counted) {
+      counted = true;
+      comesOften = filter.recent().comesOften(asked, table().estimatedRows());
+      if (comesOften) {
+        return false;
+      }
+    }
     superset = filter.share().get() <= SELECTIVE ? byMembers(false) : null;
     if (superset != null && Objects.requireNonNull(filter.members()).rest() == null) {
       shared = superset;
     }
-    if (superset != null || asked == null || counted) {
-      return superset == null;
-    }
-    counted = true;
-    comesOften = filter.recent().comesOften(asked, table().estimatedRows());
-    return !comesOften;
+    return superset == null;
   }
 
   /** A set that includes the rows that pass, if one is known or cheap to find. Else null. */
@@ -249,6 +251,7 @@ public final class CandidateFilter {
     return new CandidateRows(
         table(),
         columns,
+        filter.paths().requests(context),
         condition,
         input,
         inputRow,
@@ -292,11 +295,14 @@ public final class CandidateFilter {
     }
     RowIdSet rows = known == null ? new RowIdSet() : RowIdSet.extending(known.rows());
     long next = scan(null, 0, known == null ? 1 : known.nextRowId(), rows);
-    if (asked != null && version != TableReader.NO_VERSION) {
-      long readTo = known == null ? next : known.readTo();
-      filter.recent().put(asked, new Passing(version, next, readTo, rows));
-    }
+    remember(new Passing(version, next, known == null ? next : known.readTo(), rows));
     return rows;
+  }
+
+  private void remember(Passing passing) {
+    if (asked != null && passing.version() != TableReader.NO_VERSION) {
+      filter.recent().put(asked, passing);
+    }
   }
 
   /**
@@ -347,7 +353,11 @@ public final class CandidateFilter {
       scan(new RowCondition(plan, List.of(), members.rest(), context), columns, null, 0, 1, others);
       rows = rows.intersection(others);
     }
-    scan(null, 0, covered, rows);
+    long version = table().version();
+    long next = scan(null, 0, covered, rows);
+    if (exactly && comesOften) {
+      remember(new Passing(version, next, next, rows));
+    }
     return rows;
   }
 
@@ -411,7 +421,8 @@ public final class CandidateFilter {
       ranges.add(ColumnRange.ofNull(plan.filterColumns().get(column.index() - plan.inputWidth())));
     }
 
-    ScanRequest request = new ScanRequest(columns, ranges, plan.tiers()).from(firstRowId);
+    ScanRequest request =
+        filter.paths().in(new ScanRequest(columns, ranges, plan.tiers()).from(firstRowId), context);
     long next = firstRowId;
     try (BatchCursor cursor = table().scan(request, context.statistics(plan))) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {

@@ -1,9 +1,11 @@
 package io.phenixdb.executor.operator.search;
 
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.read.PathRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.vector.BatchFilter;
+import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ public final class CandidateRows implements BatchFilter {
 
   private final TableReader table;
   private final int[] columns;
+  private final List<PathRequest> paths;
   private final RowCondition condition;
   private final @Nullable Batch input;
   private final int inputRow;
@@ -25,12 +28,14 @@ public final class CandidateRows implements BatchFilter {
    * A filter.
    *
    * @param columns that the condition reads
+   * @param paths that it reads in those of them that are JSONB
    * @param share of the rows that passed when this was last known
    * @param budget see {@link #budget}
    */
   CandidateRows(
       TableReader table,
       int[] columns,
+      List<PathRequest> paths,
       RowCondition condition,
       @Nullable Batch input,
       int inputRow,
@@ -39,6 +44,7 @@ public final class CandidateRows implements BatchFilter {
       ScanStatistics statistics) {
     this.table = table;
     this.columns = columns;
+    this.paths = paths;
     this.condition = condition;
     this.input = input;
     this.inputRow = inputRow;
@@ -55,7 +61,7 @@ public final class CandidateRows implements BatchFilter {
       int[] found = first == 0 ? positions : new int[some.length];
       int foundCount =
           condition.passing(
-              input, inputRow, table.peek(some, some.length, columns, statistics), found);
+              input, inputRow, table.peekPaths(some, columns, paths, statistics), found);
       for (int i = 0; i < foundCount; i++) {
         positions[passing++] = first + found[i];
       }

@@ -9,6 +9,8 @@ import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.json.ShreddedDocuments;
+import io.phenixdb.storage.engine.read.PathRequest;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,9 +127,11 @@ final class MemberDictionary {
       ScanStatistics statistics,
       ExecutionContext context) {
     long next = from;
-    try (BatchCursor cursor =
-        table.scan(
-            ScanRequest.of(new int[] {key.column, ScanRequest.ROW_ID}).from(from), statistics)) {
+    Set<List<String>> paths = key.members.stream().map(List::of).collect(Collectors.toSet());
+    ScanRequest request =
+        ScanRequest.of(new int[] {key.column, ScanRequest.ROW_ID})
+            .ofPaths(List.of(new PathRequest(0, false, paths, List.of())));
+    try (BatchCursor cursor = table.scan(request.from(from), statistics)) {
       while (cursor.next() instanceof Batch batch) {
         context.checkCancelled();
         BytesColumn documents = (BytesColumn) batch.column(0);
@@ -191,7 +196,8 @@ final class MemberDictionary {
       for (String value : byValue.keySet()) {
         column.appendStringOrNull(value);
       }
-      values = column.build();
+      BytesColumn documents = (BytesColumn) column.build();
+      values = documents.withParts(ShreddedDocuments.of(documents));
     }
     return values;
   }

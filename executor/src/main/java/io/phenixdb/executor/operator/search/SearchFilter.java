@@ -1,9 +1,11 @@
 package io.phenixdb.executor.operator.search;
 
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.json.ScannedPaths;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity under which others ask the same, or null when each run may ask something else
  * @param fingerprint tells the filter from most others, also if it has no identity
  * @param members its conditions on members of a JSON column, or null
+ * @param paths what it reads of JSONB columns, by their positions among the filter columns
  * @param share of the rows that passed last
  * @param recent which rows passed what was asked, by all searches of the database
  * @param indexes finds the partial index that has the rows that pass
@@ -29,6 +32,7 @@ public record SearchFilter(
     @Nullable FilterIdentity identity,
     Fingerprint fingerprint,
     @Nullable MemberFilter members,
+    ScannedPaths paths,
     FilterSelectivity share,
     RecentFilters recent,
     CoveringIndexes indexes) {
@@ -48,6 +52,8 @@ public record SearchFilter(
         FilterIdentity.of(plan, compiler),
         Fingerprint.of(condition),
         MemberFilter.of(plan, compiler),
+        new ScannedPaths(
+            plan.inputWidth() == 0 ? condition : null, List.of(), new BitSet(), compiler),
         new FilterSelectivity(),
         recent,
         new CoveringIndexes(plan, compiler));

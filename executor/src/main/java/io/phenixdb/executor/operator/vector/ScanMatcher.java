@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.vector;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
+import io.phenixdb.executor.operator.json.ScannedPaths;
 import io.phenixdb.executor.operator.search.RowCondition;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
@@ -24,6 +25,7 @@ final class ScanMatcher implements VectorMatcher {
   private final PhysicalPlan.VectorSearch plan;
   private final SearchBounds bounds;
   private final RowCondition condition;
+  private final ScannedPaths paths;
   private final ExecutionContext context;
   private final int[] columns;
 
@@ -31,7 +33,9 @@ final class ScanMatcher implements VectorMatcher {
       PhysicalPlan.VectorSearch plan,
       SearchBounds bounds,
       RowCondition condition,
+      ScannedPaths paths,
       ExecutionContext context) {
+    this.paths = paths;
     this.plan = plan;
     this.bounds = bounds;
     this.condition = condition;
@@ -78,7 +82,7 @@ final class ScanMatcher implements VectorMatcher {
   }
 
   private long scan(Batch input, @Nullable Search[] searches) {
-    ScanRequest request = new ScanRequest(columns, List.of(), plan.tiers());
+    ScanRequest request = paths.in(new ScanRequest(columns, List.of(), plan.tiers()), context);
     long scanned = 0;
     try (BatchCursor cursor =
         context.transaction().read(plan.table()).scan(request, context.statistics(plan))) {

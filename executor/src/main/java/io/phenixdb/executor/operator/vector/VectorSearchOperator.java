@@ -80,7 +80,7 @@ public final class VectorSearchOperator implements Operator {
             context);
     VectorMatcher matcher =
         plan.index() == null
-            ? new ScanMatcher(plan, bounds, condition, context)
+            ? new ScanMatcher(plan, bounds, condition, filter.paths(), context)
             : new IndexMatcher(plan, bounds, candidates, keyset(context), context);
     if (plan.ranked() != null) {
       return new RankedCursor(

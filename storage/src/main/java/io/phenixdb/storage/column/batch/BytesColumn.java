@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A column of byte strings: text in UTF-8, binary, UUIDs and long decimals. Either one shared byte
- * array with offsets, or a dictionary with a code for each row. A dictionary is expanded on demand.
+ * array with offsets, a dictionary with a code for each row, or {@link ValueParts}. The last two
+ * are expanded on demand.
  */
 public final class BytesColumn extends ColumnVector {
   private static final VarHandle WORDS =
@@ -20,7 +21,9 @@ public final class BytesColumn extends ColumnVector {
 
   private final @Nullable Coded coded;
 
-  /** Never null without {@link #coded}. Threads that race write out the same values. */
+  private final @Nullable ValueParts parts;
+
+  /** Null only with {@link #coded} or {@link #parts}. Threads that race write the same values. */
   private @Nullable Flat flat;
 
   /** 0 until it is computed. Threads that race store the same value. */
@@ -62,7 +65,18 @@ public final class BytesColumn extends ColumnVector {
       @Nullable Coded coded,
       long @Nullable [] nulls,
       int size) {
+    this(type, flat, coded, null, nulls, size);
+  }
+
+  private BytesColumn(
+      DataType type,
+      @Nullable Flat flat,
+      @Nullable Coded coded,
+      @Nullable ValueParts parts,
+      long @Nullable [] nulls,
+      int size) {
     super(type, nulls, size);
+    this.parts = parts;
     this.flat = flat;
     this.coded = coded;
   }
@@ -113,6 +127,22 @@ public final class BytesColumn extends ColumnVector {
     return new BytesColumn(type, null, new Coded(dictionary, codes, true), nulls, size);
   }
 
+  /** A column whose values are put together when their bytes are first read. */
+  public static BytesColumn ofParts(
+      DataType type, ValueParts parts, long @Nullable [] nulls, int size) {
+    return new BytesColumn(type, null, null, parts, nulls, size);
+  }
+
+  /** The same values together with some of their parts, which gathered rows do not keep. */
+  public BytesColumn withParts(ValueParts some) {
+    return new BytesColumn(type, flat, coded, some, nulls, size);
+  }
+
+  /** The parts of the values that can be read without their bytes, or null. */
+  public @Nullable ValueParts parts() {
+    return parts;
+  }
+
   /** Whether gathered rows keep the dictionary, so that many batches are likely to share it. */
   public boolean isPinned() {
     return coded != null && coded.pinned;
@@ -120,12 +150,12 @@ public final class BytesColumn extends ColumnVector {
 
   /** The same values as another type of byte strings; nothing is copied. */
   public BytesColumn withType(DataType other) {
-    return new BytesColumn(other, flat, coded, nulls, size);
+    return new BytesColumn(other, flat, coded, parts, nulls, size);
   }
 
   /** The same values with other nulls; nothing is copied. */
   public BytesColumn withNulls(long @Nullable [] others) {
-    return new BytesColumn(type, flat, coded, others, size);
+    return new BytesColumn(type, coded == null ? flat() : flat, coded, others, size);
   }
 
   /** The values that the rows take by {@link #codes}, or null for a column without a dictionary. */
@@ -141,8 +171,18 @@ public final class BytesColumn extends ColumnVector {
     return coded.codes;
   }
 
-  private Flat flat() {
+  /** The expanded values; null for a dictionary that has not been expanded. */
+  private @Nullable Flat flatUnlessCoded() {
     Flat known = flat;
+    if (known == null && coded == null) {
+      known = Objects.requireNonNull(parts).assembled().flat();
+      flat = known;
+    }
+    return known;
+  }
+
+  private Flat flat() {
+    Flat known = flatUnlessCoded();
     if (known == null) {
       byte[] bytes = new byte[Math.toIntExact(byteCount())];
       int[] offsets = new int[size + 1];
@@ -180,7 +220,7 @@ public final class BytesColumn extends ColumnVector {
 
   /** Length of the value of a row in bytes. */
   public int length(int row) {
-    Flat known = flat;
+    Flat known = flatUnlessCoded();
     if (known == null) {
       Coded some = Objects.requireNonNull(coded);
       return some.dictionary.length(some.codes[row]);
@@ -192,6 +232,9 @@ public final class BytesColumn extends ColumnVector {
   int maxLength() {
     if (coded != null) {
       return coded.dictionary.maxLength();
+    }
+    if (flat == null && parts != null) {
+      return parts.maxLength();
     }
     int max = maxLength;
     if (max == 0) {
@@ -207,7 +250,7 @@ public final class BytesColumn extends ColumnVector {
 
   /** Length of the values in {@code [from, to)} together. A dictionary is not expanded. */
   long byteCount(int from, int to) {
-    Flat known = flat;
+    Flat known = flatUnlessCoded();
     if (known != null) {
       return known.offsets[to] - known.offsets[from];
     }
@@ -233,7 +276,7 @@ public final class BytesColumn extends ColumnVector {
    */
   public void copy(byte[] out, int[] offsets, int row) {
     int at = offsets[row];
-    Flat known = flat;
+    Flat known = flatUnlessCoded();
     if (known != null) {
       int first = known.offsets[0];
       System.arraycopy(known.bytes, first, out, at, known.offsets[size] - first);
@@ -292,6 +335,9 @@ public final class BytesColumn extends ColumnVector {
   @Override
   public BytesColumn gather(int[] positions, int count) {
     long[] taken = NullBits.gather(nulls, positions, count);
+    if (flat == null && coded == null && parts != null) {
+      return ofParts(type, parts.gather(positions, count), taken, count);
+    }
     // A few rows would keep a large dictionary in memory.
     if (coded != null && (coded.pinned || coded.dictionary.size <= count)) {
       int[] codes = new int[count];

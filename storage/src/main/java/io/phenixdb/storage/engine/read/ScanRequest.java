@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param runs tells, by a row id divided by {@link #RUN_ROWS}, the rows that are of interest; null
  *     for all. As with ranges, a scan may return others too.
  * @param top lets the scan read its blocks in the order of a column and skip the last ones; or null
+ * @param paths what is read of JSONB columns; another node does not get this hint
  */
 public record ScanRequest(
     int[] columns,
@@ -30,7 +31,8 @@ public record ScanRequest(
     int maxBlocks,
     long firstRowId,
     @NotSent @Nullable LongPredicate runs,
-    @NotSent @Nullable Top top) {
+    @NotSent @Nullable Top top,
+    @NotSent List<PathRequest> paths) {
   /** A column by its ordinal, and the bound that its values must reach. */
   public record Top(int column, TopBound bound) {}
 
@@ -67,11 +69,12 @@ public record ScanRequest(
     }
     ranges = List.copyOf(ranges);
     tiers = Set.copyOf(tiers);
+    paths = paths == null ? List.of() : List.copyOf(paths);
   }
 
   /** A scan of some blocks in some tiers. */
   public ScanRequest(int[] columns, List<ColumnRange> ranges, Set<Tier> tiers, int maxBlocks) {
-    this(columns, ranges, tiers, maxBlocks, 1, null, null);
+    this(columns, ranges, tiers, maxBlocks, 1, null, null, List.of());
   }
 
   /** A scan of all blocks in some tiers. */
@@ -86,17 +89,22 @@ public record ScanRequest(
 
   /** This request without committed rows before a row id. */
   public ScanRequest from(long rowId) {
-    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId, runs, top);
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId, runs, top, paths);
   }
 
   /** This request for some runs of rows. */
   public ScanRequest ofRuns(LongPredicate wanted) {
-    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, wanted, top);
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, wanted, top, paths);
+  }
+
+  /** This request for some paths of its JSONB columns. */
+  public ScanRequest ofPaths(List<PathRequest> wanted) {
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, runs, top, wanted);
   }
 
   /** This request for the first rows in some order. */
   public ScanRequest ofTop(Top wanted) {
-    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, runs, wanted);
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, runs, wanted, paths);
   }
 
   /** A scan of some columns of all rows. */

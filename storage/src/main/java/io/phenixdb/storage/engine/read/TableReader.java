@@ -120,6 +120,12 @@ public interface TableReader {
     return fetch(rowIds, count, columns, statistics);
   }
 
+  /** As {@link #peek}, for a caller that reads only some paths of JSONB columns. */
+  default Batch peekPaths(
+      long[] rowIds, int[] columns, List<PathRequest> paths, ScanStatistics statistics) {
+    return peek(rowIds, rowIds.length, columns, statistics);
+  }
+
   /**
    * The approximate size in bytes of each row that {@link #fetch} would return, or null if all are
    * known to fit in a batch.

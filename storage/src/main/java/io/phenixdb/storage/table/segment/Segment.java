@@ -342,9 +342,15 @@ public final class Segment {
     return position(columnId) >= 0;
   }
 
-  /** Whether it stores no other columns than these, besides row ids and timestamps. */
+  /** Whether it stores no other columns than these, besides row ids, timestamps and paths. */
   public boolean hasOnly(int[] wantedIds) {
-    return Arrays.stream(wantedIds).filter(this::has).count() == columnIds.length - 2;
+    return Arrays.stream(wantedIds).filter(this::has).count()
+        == columnIds.length - 2 - 2L * paths().size();
+  }
+
+  /** The paths of JSONB columns that some of its blocks keep as columns. */
+  public List<StoredPath> paths() {
+    return footer.paths();
   }
 
   /** The zone map of a column in a block, or null when the segment is older than the column. */

@@ -21,13 +21,15 @@ import java.util.List;
  * @param pagesAt where the {@link PageChecksums} of all parts are, one behind the other, or {@link
  *     #NO_PAGES}
  * @param sorted the columns that ascend through the segment; none in version 1
+ * @param paths of JSONB columns, whose values are in the last columns
  */
 record SegmentFooter(
     long tableId,
     List<SegmentColumn> columns,
     long pagesAt,
     List<Block> blocks,
-    List<SortedColumn> sorted) {
+    List<SortedColumn> sorted,
+    List<StoredPath> paths) {
   /** Column id of the row ids. */
   static final int ROW_ID = -1;
 
@@ -60,6 +62,7 @@ record SegmentFooter(
     columns = List.copyOf(columns);
     blocks = List.copyOf(blocks);
     sorted = List.copyOf(sorted);
+    paths = List.copyOf(paths);
   }
 
   /** A column by its id in the table. */
@@ -143,6 +146,7 @@ record SegmentFooter(
     for (SortedColumn column : sorted) {
       column.write(out);
     }
+    StoredPath.write(paths, out);
     int length = out.size();
     out.putInt(length);
     out.putInt(Crc32c.of(out.array(), length));
@@ -201,7 +205,8 @@ record SegmentFooter(
     for (int i = 0; i < sortedCount; i++) {
       sorted.add(SortedColumn.read(in, width));
     }
-    return new SegmentFooter(tableId, columns, pagesAt, blocks, sorted);
+    return new SegmentFooter(
+        tableId, columns, pagesAt, blocks, sorted, StoredPath.read(in, columns));
   }
 
   private static Block readBlock(

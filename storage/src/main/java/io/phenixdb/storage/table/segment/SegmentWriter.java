@@ -31,6 +31,7 @@ public final class SegmentWriter implements AutoCloseable {
   private final List<Block> blocks = new ArrayList<>();
   private final ByteWriter pages = new ByteWriter(1024);
   private final List<SortedColumnDetector> detectors = new ArrayList<>();
+  private final PathWriter paths;
 
   /**
    * Begins a segment.
@@ -63,6 +64,7 @@ public final class SegmentWriter implements AutoCloseable {
       detectors.add(new SortedColumnDetector(columns.size()));
       columns.add(new SegmentColumn(columnIds[i], types[i]));
     }
+    this.paths = new PathWriter(columns, this::part);
     this.out = new ImageOutput(temporary);
     out.write(SegmentFooter.header(tableId, omitsNullVectors, clustered));
   }
@@ -86,6 +88,7 @@ public final class SegmentWriter implements AutoCloseable {
       parts.add(part(values[i]));
       detectors.get(i).add(values[i]);
     }
+    paths.add(values, rows, parts);
     long minBegin = Arrays.stream(begins).min().orElseThrow();
     long maxBegin = Arrays.stream(begins).max().orElseThrow();
     blocks.add(new Block(rows, rowIds[0], rowIds[rows - 1], minBegin, maxBegin, parts));
@@ -111,9 +114,10 @@ public final class SegmentWriter implements AutoCloseable {
   public Finished finish() throws IOException {
     List<SortedColumn> sorted =
         detectors.stream().map(SortedColumnDetector::finish).filter(Objects::nonNull).toList();
+    List<StoredPath> stored = paths.finish(blocks);
     long pagesAt = out.sizeBytes();
     out.write(pages.toByteArray());
-    out.write(new SegmentFooter(tableId, columns, pagesAt, blocks, sorted).toBytes());
+    out.write(new SegmentFooter(tableId, columns, pagesAt, blocks, sorted, stored).toBytes());
     StoredImage image = out.finish();
     return new Finished(image, out.crc32c(), out.digest());
   }
