@@ -20,6 +20,8 @@ import io.phenixdb.benchmarks.graph.LsqbBenchmark;
 import io.phenixdb.benchmarks.graph.TwoHopBenchmark;
 import io.phenixdb.benchmarks.graph.WalkCountBenchmark;
 import io.phenixdb.benchmarks.graph.reads.ReadsBenchmark;
+import io.phenixdb.benchmarks.json.FieldQueriesBenchmark;
+import io.phenixdb.benchmarks.json.FieldSearchBenchmark;
 import io.phenixdb.benchmarks.memory.RowMemoryBenchmark;
 import io.phenixdb.benchmarks.memory.VectorMemoryBenchmark;
 import io.phenixdb.benchmarks.oltp.AutoTuneBenchmark;
@@ -138,6 +140,11 @@ public final class BenchmarkSuites {
                 new ManyConnectionsBenchmark(),
                 new ServerStartBenchmark(),
                 new RolloutBenchmark())),
+        new BenchmarkSuite(
+            "json",
+            "filters, groups and vector searches by the fields of documents, beside plain columns"
+                + " and DuckDB",
+            List.of(new FieldQueriesBenchmark(), new FieldSearchBenchmark())),
         new BenchmarkSuite(
             "oltp",
             "TPC-C, sysbench's loads and unseen statements, beside PostgreSQL, H2 and SQLite; key"
