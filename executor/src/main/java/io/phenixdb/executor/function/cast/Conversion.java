@@ -5,7 +5,7 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DatetimeInput;
-import io.phenixdb.executor.value.codec.JsonbSyntax;
+import io.phenixdb.executor.value.codec.JsonbParser;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.TypeCodec;
 import io.phenixdb.executor.value.codec.ValueText;
@@ -139,7 +139,7 @@ interface Conversion {
 
   private static Conversion toText(ColumnVector column, DataType to, EvaluationContext context) {
     if (column.type().isCharacter() && to.equals(DataType.JSONB)) {
-      return toJsonb((BytesColumn) column, context);
+      return toJsonb((BytesColumn) column);
     }
     if (column.type().isCharacter() && to.kind() != TypeKind.JSON) {
       BytesColumn text = (BytesColumn) column;
@@ -162,16 +162,10 @@ interface Conversion {
         BoxedValues.append(out, CastText.parse(text(column, row, to, context), to, context.zone()));
   }
 
-  /** What functions make of JSONB is mostly in order already, and is then only copied. */
-  private static Conversion toJsonb(BytesColumn texts, EvaluationContext context) {
+  private static Conversion toJsonb(BytesColumn texts) {
     return (row, out) -> {
       byte[] json = texts.get(row);
-      BoxedValues.append(
-          out,
-          JsonbSyntax.matches(json, 0, json.length)
-              ? json
-              : CastText.parse(
-                  text(texts, row, DataType.JSONB, context), DataType.JSONB, context.zone()));
+      BoxedValues.append(out, JsonbParser.parse(json, 0, json.length));
     };
   }
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /** Functions that take JSON apart: members, elements, paths, keys and types. */
 final class JsonAccess {
-  private static final Pattern POSITION = Pattern.compile("-?[0-9]{1,9}");
+  static final Pattern POSITION = Pattern.compile("-?[0-9]{1,9}");
 
   /** For more names than this, one pass over a document replaces a search for each. */
   private static final int MAX_SEARCHES = 8;
@@ -235,10 +235,6 @@ final class JsonAccess {
           "the JSON value is no " + typeOf(kind) + " but of type " + typeOf(given));
     }
     return document;
-  }
-
-  static String typeOf(JsonText reader) {
-    return typeOf(reader.at(0));
   }
 
   /** The type of a value by its first character. */

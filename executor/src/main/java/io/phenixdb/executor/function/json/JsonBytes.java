@@ -68,13 +68,40 @@ final class JsonBytes {
 
   /** The element after an element, or the name after the value of a member. */
   int next(int value) {
-    int behind = skipBlanks(endOf(value));
+    return nextBehind(endOf(value));
+  }
+
+  /** As {@link #next}, given the end of the value. */
+  int nextBehind(int valueEnd) {
+    int behind = skipBlanks(valueEnd);
     return kind(behind) == ',' ? skipBlanks(behind + 1) : NONE;
   }
 
   /** The value of the member with the name at a position. */
   int valueOf(int name) {
-    return skipBlanks(skipBlanks(endOfString(name)) + 1);
+    return valueBehind(endOfString(name));
+  }
+
+  /** As {@link #valueOf}, given the end of the name. */
+  int valueBehind(int nameEnd) {
+    return skipBlanks(skipBlanks(nameEnd) + 1);
+  }
+
+  /** The bytes of a value. */
+  JsonSlice slice(int value) {
+    return new JsonSlice(bytes, value, endOf(value));
+  }
+
+  /** The bytes of the outermost value. */
+  JsonSlice whole() {
+    int last = end;
+    while (last > root && (bytes[last - 1] & 0xff) <= ' ') {
+      last--;
+    }
+    if (last == root) {
+      throw unfinished();
+    }
+    return new JsonSlice(bytes, root, last);
   }
 
   /** The value of the last member with a name; {@link #NONE} unless the value is an object. */

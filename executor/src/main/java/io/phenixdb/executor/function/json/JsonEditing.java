@@ -9,7 +9,6 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -21,26 +20,39 @@ final class JsonEditing {
   private JsonEditing() {}
 
   static RowFunction set(Arguments args) {
-    return (row, out) -> {
-      boolean create = args.count() < 4 || args.longAt(3, row) != 0;
-      out.appendString(set(args.string(0, row), steps(args, row), 0, args.string(2, row), create));
-    };
+    return (row, out) -> set(args, row, JsonSlice.of(args, 2, row)).appendTo(out);
+  }
+
+  private static JsonSlice set(Arguments args, int row, JsonSlice value) {
+    boolean create = args.count() < 4 || args.longAt(3, row) != 0;
+    List<String> path = steps(args, row);
+    JsonSlice json = container(args, row);
+    return path.isEmpty() ? json : set(json, path, 0, value, create);
   }
 
   static RowFunction insert(Arguments args) {
     return (row, out) -> {
       List<String> path = steps(args, row);
       boolean after = args.count() > 3 && args.longAt(3, row) != 0;
-      out.appendString(
-          path.isEmpty()
-              ? args.string(0, row)
-              : inserted(args.string(0, row), path, 0, args.string(2, row), after));
+      JsonSlice json = container(args, row);
+      (path.isEmpty() ? json : inserted(json, path, 0, JsonSlice.of(args, 2, row), after))
+          .appendTo(out);
     };
   }
 
   static RowFunction removePath(Arguments args) {
     return (row, out) ->
-        out.appendString(JsonRemoval.withoutPath(args.string(0, row), steps(args, row), 0));
+        JsonRemoval.withoutPath(container(args, row), steps(args, row), 0).appendTo(out);
+  }
+
+  /** The first argument; 22023 if it is a scalar. */
+  static JsonSlice container(Arguments args, int row) {
+    JsonSlice json = JsonSlice.of(args, 0, row);
+    if (json.kind() != '{' && json.kind() != '[') {
+      throw Errors.invalidArgument(
+          "a JSON " + JsonAccess.typeOf(json.kind()) + " has no members or elements to change");
+    }
+    return json;
   }
 
   static RowFunction pretty(Arguments args) {
@@ -55,49 +67,20 @@ final class JsonEditing {
    * Two objects as one, in which the second's members win; anything else as the elements of one
    * array.
    */
-  static String merged(String left, String right) {
-    JsonText first = new JsonText(left.strip());
-    JsonText second = new JsonText(right.strip());
-    if (first.at(0) == '{' && second.at(0) == '{') {
-      Map<String, String> members = members(first);
-      members.putAll(members(second));
-      return object(members);
-    }
-    List<String> elements = elements(first);
-    elements.addAll(elements(second));
-    return array(elements);
-  }
-
-  static Map<String, String> members(JsonText object) {
-    Map<String, String> members = new LinkedHashMap<>();
-    JsonPath.members(
-        object,
-        0,
-        (key, start) -> members.put(key, object.text().substring(start, object.skipValue(start))));
-    return members;
-  }
-
-  /** The elements of an array, or the value itself. */
-  static List<String> elements(JsonText value) {
-    List<String> elements = new ArrayList<>();
-    if (value.at(0) != '[') {
-      elements.add(value.text());
-      return elements;
-    }
-    for (int start : JsonPath.elements(value, 0)) {
-      elements.add(value.text().substring(start, value.skipValue(start)));
-    }
-    return elements;
-  }
-
-  static String object(Map<String, String> members) {
-    StringBuilder text = new StringBuilder("{");
-    members.forEach((name, value) -> {
-      text.append(text.length() == 1 ? "" : ", ");
-      JsonText.quote(text, name);
-      text.append(": ").append(value);
-    });
-    return text.append('}').toString();
+  static RowFunction merge(Arguments args) {
+    return (row, out) -> {
+      JsonSlice first = JsonSlice.of(args, 0, row);
+      JsonSlice second = JsonSlice.of(args, 1, row);
+      if (first.kind() == '{' && second.kind() == '{') {
+        Map<JsonSlice, JsonSlice> members = first.members();
+        members.putAll(second.members());
+        JsonSlice.object(members).appendTo(out);
+      } else {
+        List<JsonSlice> elements = first.elements();
+        elements.addAll(second.elements());
+        JsonSlice.array(elements).appendTo(out);
+      }
+    };
   }
 
   static String array(List<String> elements) {
@@ -117,13 +100,11 @@ final class JsonEditing {
     return path;
   }
 
-  /** A value with another one at the end of a path; itself where the path leads nowhere. */
-  private static String withNull(Arguments args, int row, String treatment, boolean create) {
-    String json = args.string(0, row);
+  private static JsonSlice withNull(Arguments args, int row, String treatment) {
     return switch (treatment) {
-      case "use_json_null" -> set(json, steps(args, row), 0, "null", create);
-      case "delete_key" -> JsonRemoval.withoutPath(json, steps(args, row), 0);
-      case "return_target" -> json;
+      case "use_json_null" -> set(args, row, JsonSlice.NULL);
+      case "delete_key" -> JsonRemoval.withoutPath(container(args, row), steps(args, row), 0);
+      case "return_target" -> JsonSlice.of(args, 0, row);
       case "raise_exception" ->
           throw new DatabaseException(
               SqlState.NULL_VALUE_NOT_ALLOWED, "the new JSON value is NULL");
@@ -133,42 +114,39 @@ final class JsonEditing {
     };
   }
 
-  private static String set(
-      String json, List<String> path, int step, String value, boolean create) {
-    JsonText reader = new JsonText(json.strip());
+  /** A value with another one at the end of a path; itself where the path leads nowhere. */
+  private static JsonSlice set(
+      JsonSlice json, List<String> path, int step, JsonSlice value, boolean create) {
     if (step == path.size()) {
-      return step == 0 ? reader.text() : value;
+      return value;
     }
-    boolean last = step == path.size() - 1;
-    String name = path.get(step);
-    if (reader.at(0) == '{') {
-      Map<String, String> members = members(reader);
-      String member = members.get(name);
-      if (member != null) {
-        members.put(name, set(member, path, step + 1, value, create));
-      } else if (last && create) {
-        members.put(name, value);
-      }
-      return object(members);
+    boolean adds = create && step == path.size() - 1;
+    if (json.kind() == '{') {
+      Map<JsonSlice, JsonSlice> members = json.members();
+      members.compute(
+          JsonSlice.string(path.get(step)),
+          (_, old) -> old != null ? set(old, path, step + 1, value, create) : adds ? value : null);
+      return JsonSlice.object(members);
     }
-    return reader.at(0) == '[' ? element(reader, path, step, value, create) : reader.text();
-  }
-
-  private static String element(
-      JsonText reader, List<String> path, int step, String value, boolean create) {
-    List<String> elements = elements(reader);
+    if (json.kind() != '[') {
+      return json;
+    }
+    List<JsonSlice> elements = json.elements();
+    if (elements.isEmpty() && step == 0 && !create) {
+      return json;
+    }
     int at = position(path.get(step), step, elements.size());
     if (at >= 0 && at < elements.size()) {
       elements.set(at, set(elements.get(at), path, step + 1, value, create));
-    } else if (create && step == path.size() - 1) {
+    } else if (adds) {
       elements.add(at < 0 ? 0 : elements.size(), value);
     }
-    return array(elements);
+    return JsonSlice.array(elements);
   }
 
   /** The position, from 0, that a step of a path means in an array; negative before its begin. */
   static int position(String name, int step, int size) {
-    if (!name.matches("-?[0-9]{1,9}")) {
+    if (!JsonAccess.POSITION.matcher(name).matches()) {
       throw new DatabaseException(
           SqlState.INVALID_TEXT_REPRESENTATION,
           "step " + (step + 1) + " of the JSON path is no position in an array: " + name);
@@ -178,34 +156,32 @@ final class JsonEditing {
   }
 
   /** A value with another one before or behind the place where a path ends. */
-  private static String inserted(
-      String json, List<String> path, int step, String value, boolean after) {
-    JsonText reader = new JsonText(json.strip());
+  private static JsonSlice inserted(
+      JsonSlice json, List<String> path, int step, JsonSlice value, boolean after) {
     boolean last = step == path.size() - 1;
     String name = path.get(step);
-    if (reader.at(0) == '{') {
-      Map<String, String> members = members(reader);
-      if (last && members.putIfAbsent(name, value) != null) {
+    if (json.kind() == '{') {
+      Map<JsonSlice, JsonSlice> members = json.members();
+      if (!last) {
+        members.computeIfPresent(
+            JsonSlice.string(name), (_, member) -> inserted(member, path, step + 1, value, after));
+      } else if (members.putIfAbsent(JsonSlice.string(name), value) != null) {
         throw Errors.invalidArgument(
             "the JSON object has a member \"" + name + "\" already; jsonb_set replaces it");
       }
-      if (!last) {
-        members.computeIfPresent(
-            name, (key, member) -> inserted(member, path, step + 1, value, after));
-      }
-      return object(members);
+      return JsonSlice.object(members);
     }
-    if (reader.at(0) != '[') {
-      return reader.text();
+    if (json.kind() != '[') {
+      return json;
     }
-    List<String> elements = elements(reader);
+    List<JsonSlice> elements = json.elements();
     int at = position(name, step, elements.size());
     if (last) {
       elements.add(Math.clamp((long) at + (after ? 1 : 0), 0, elements.size()), value);
     } else if (at >= 0 && at < elements.size()) {
       elements.set(at, inserted(elements.get(at), path, step + 1, value, after));
     }
-    return array(elements);
+    return JsonSlice.array(elements);
   }
 
   /** A value with a line for each member and element, as jsonb_pretty writes it. */
@@ -245,8 +221,7 @@ final class JsonEditing {
         throw Errors.invalidArgument("null_value_treatment is NULL");
       } else if (args.isNull(2, row)) {
         String treatment = args.count() > 4 ? args.string(4, row) : "use_json_null";
-        out.appendString(
-            withNull(args, row, treatment, args.count() < 4 || args.longAt(3, row) != 0));
+        withNull(args, row, treatment).appendTo(out);
       } else {
         plain.apply(row, out);
       }

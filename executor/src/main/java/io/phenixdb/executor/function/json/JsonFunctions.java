@@ -36,20 +36,12 @@ public final class JsonFunctions {
       case JSON_SET_LAX -> JsonEditing::setLax;
       case ARRAY_TO_JSON -> JsonBuilding::ofArray;
       case JSON_OBJECT_OF_TEXTS -> TextArrayObjects::of;
-      case JSON_MERGE ->
-          args ->
-              (row, out) ->
-                  out.appendString(JsonEditing.merged(args.string(0, row), args.string(1, row)));
+      case JSON_MERGE -> JsonEditing::merge;
       case JSON_SET -> JsonEditing::set;
       case JSON_INSERT -> JsonEditing::insert;
-      case JSON_REMOVE -> args -> (row, out) -> out.appendString(JsonRemoval.without(args, row));
+      case JSON_REMOVE -> JsonRemoval::without;
       case JSON_REMOVE_PATH -> JsonEditing::removePath;
-      case JSON_STRIP_NULLS ->
-          args ->
-              (row, out) ->
-                  out.appendString(
-                      JsonRemoval.withoutNulls(
-                          args.string(0, row), args.count() > 1 && args.longAt(1, row) != 0));
+      case JSON_STRIP_NULLS -> JsonRemoval::withoutNulls;
       case JSON_PRETTY -> JsonEditing::pretty;
       case JSON_HAS_KEY -> JsonAccess::hasKey;
       case JSON_TERMS -> JsonTerms::ofValue;

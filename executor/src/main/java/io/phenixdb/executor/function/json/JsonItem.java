@@ -49,10 +49,18 @@ record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
 
   /** The value of an object's member, or null; of equal names the last one counts. */
   @Nullable JsonItem member(String name) {
-    int[] found = {-1};
-    JsonPath.members(
-        document, start, (key, value) -> found[0] = key.equals(name) ? value : found[0]);
-    return found[0] < 0 ? null : new JsonItem(document, found[0]);
+    int found = -1;
+    int at = document.skipBlanks(start + 1);
+    while (document.at(at) == '"') {
+      int nameEnd = document.skipString(at);
+      int value = document.skipBlanks(document.skipBlanks(nameEnd) + 1);
+      if (document.isString(at, nameEnd, name)) {
+        found = value;
+      }
+      at = document.skipBlanks(document.skipValue(value));
+      at = document.at(at) == ',' ? document.skipBlanks(at + 1) : at;
+    }
+    return found < 0 ? null : new JsonItem(document, found);
   }
 
   /** The elements of an array or the values of an object; none for a scalar. */

@@ -2,7 +2,6 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import java.math.BigDecimal;
@@ -56,27 +55,28 @@ final class JsonTerms {
   }
 
   /** A value, and the hash of the member names on its path. */
-  private record Nested(String json, long path) {}
+  private record Nested(JsonSlice json, long path) {}
 
   private static void addScalars(String json, Set<Long> terms) {
-    Deque<Nested> unvisited = new ArrayDeque<>(List.of(new Nested(json, FNV_OFFSET)));
+    Deque<Nested> unvisited =
+        new ArrayDeque<>(List.of(new Nested(JsonSlice.of(json.strip()), FNV_OFFSET)));
     while (!unvisited.isEmpty()) {
       Nested next = unvisited.pop();
-      JsonText value = new JsonText(next.json);
-      switch (JsonAccess.typeOf(value)) {
+      JsonSlice value = next.json;
+      switch (JsonAccess.typeOf(value.kind())) {
         case "object" ->
-            JsonEditing.members(value)
+            value
+                .members()
                 .forEach((name, member) ->
-                    unvisited.push(new Nested(member, hash(next.path, '.', name))));
+                    unvisited.push(new Nested(member, hash(next.path, '.', name.characters()))));
         case "array" ->
-            JsonEditing.elements(value)
-                .forEach(element -> unvisited.push(new Nested(element, next.path)));
-        case "string" -> terms.add(hash(next.path, '"', value.string(0)));
+            value.elements().forEach(element -> unvisited.push(new Nested(element, next.path)));
+        case "string" -> terms.add(hash(next.path, '"', value.characters()));
         case "number" -> {
-          BigDecimal number = new BigDecimal(next.json).stripTrailingZeros();
+          BigDecimal number = new BigDecimal(value.toString()).stripTrailingZeros();
           terms.add(hash(next.path, '#', number.unscaledValue() + "e" + -number.scale()));
         }
-        default -> terms.add(hash(next.path, '!', next.json));
+        default -> terms.add(hash(next.path, '!', value.toString()));
       }
     }
   }

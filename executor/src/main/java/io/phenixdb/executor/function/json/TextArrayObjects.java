@@ -3,7 +3,6 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.codec.ArrayText;
-import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.ArrayShapes;
@@ -35,12 +34,12 @@ final class TextArrayObjects {
       if (names.size() != values.size()) {
         throw misshapen();
       }
-      out.appendString(object(names, values));
+      object(names, values).appendTo(out);
     };
   }
 
-  private static String object(List<@Nullable String> names, List<@Nullable String> values) {
-    Map<String, String> members = new LinkedHashMap<>();
+  private static JsonSlice object(List<@Nullable String> names, List<@Nullable String> values) {
+    Map<JsonSlice, JsonSlice> members = new LinkedHashMap<>();
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
       String value = values.get(i);
@@ -48,13 +47,9 @@ final class TextArrayObjects {
         throw new DatabaseException(
             SqlState.NULL_VALUE_NOT_ALLOWED, "the name of a JSON member is NULL");
       }
-      StringBuilder json = new StringBuilder();
-      if (value != null) {
-        JsonText.quote(json, value);
-      }
-      members.put(name, value == null ? "null" : json.toString());
+      members.put(JsonSlice.string(name), value == null ? JsonSlice.NULL : JsonSlice.string(value));
     }
-    return JsonEditing.object(members);
+    return JsonSlice.object(members);
   }
 
   /** The elements of an array or of its text; if {@code pairs}, it may have two columns. */

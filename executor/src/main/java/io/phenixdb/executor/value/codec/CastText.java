@@ -50,9 +50,12 @@ public final class CastText {
       case DECIMAL -> parseExact(text, type);
       case CHAR, VARCHAR -> fitText(text, type, false);
       case JSON -> {
+        byte[] json = text.getBytes(StandardCharsets.UTF_8);
+        if (type.equals(DataType.JSONB)) {
+          yield JsonbParser.parse(json, 0, json.length);
+        }
         JsonText.validate(text);
-        String kept = type.equals(DataType.JSONB) ? CanonicalJson.text(text) : text;
-        yield kept.getBytes(StandardCharsets.UTF_8);
+        yield json;
       }
       case VARBINARY -> fitBinary(BinaryText.parse(text), type);
       case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->

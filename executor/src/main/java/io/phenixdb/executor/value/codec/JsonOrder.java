@@ -1,12 +1,10 @@
 package io.phenixdb.executor.value.codec;
 
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The order of JSON values, which is that of PostgreSQL's {@code jsonb}: null, strings, numbers,
@@ -14,21 +12,32 @@ import java.util.TreeMap;
  * at the top comes before everything else. Used for one comparison.
  */
 public final class JsonOrder {
-  private final JsonText left;
-  private final JsonText right;
+  private final byte[] left;
+  private final byte[] right;
 
-  private JsonOrder(String left, String right) {
-    this.left = new JsonText(left);
-    this.right = new JsonText(right);
+  private JsonOrder(byte[] left, byte[] right) {
+    this.left = left;
+    this.right = right;
+  }
+
+  /** Compares two values of the type JSON or JSONB. */
+  public static int compare(BytesColumn left, int i, BytesColumn right, int j) {
+    return left.type().equals(DataType.JSONB) && right.type().equals(DataType.JSONB)
+        ? new JsonOrder(left.bytes(), right.bytes())
+            .values(left.start(i), left.start(i + 1), right.start(j), right.start(j + 1))
+        : compare(left.string(i), right.string(j));
   }
 
   /** Compares two valid JSON texts, however they are spelled. */
   static int compare(String left, String right) {
-    JsonOrder order = new JsonOrder(left, right);
-    int i = order.left.skipBlanks(0);
-    int j = order.right.skipBlanks(0);
-    int empty = Boolean.compare(isEmptyArray(order.right, j), isEmptyArray(order.left, i));
-    return empty != 0 ? empty : order.values(i, j);
+    byte[] first = canonical(left);
+    byte[] second = canonical(right);
+    return new JsonOrder(first, second).values(0, first.length, 0, second.length);
+  }
+
+  private static byte[] canonical(String json) {
+    byte[] text = json.getBytes(StandardCharsets.UTF_8);
+    return JsonbParser.parse(text, 0, text.length);
   }
 
   /** Compares two strings by their code points. */
@@ -46,28 +55,32 @@ public final class JsonOrder {
     }
   }
 
-  private static boolean isEmptyArray(JsonText json, int at) {
-    return json.at(at) == '[' && json.at(json.skipBlanks(at + 1)) == ']';
-  }
-
-  private int values(int i, int j) {
-    char first = left.at(i);
-    int kinds = Integer.compare(kind(first), kind(right.at(j)));
-    if (kinds != 0) {
-      return kinds;
+  /**
+   * Walks two canonical texts side by side. Their punctuation is the same for as long as containers
+   * have equal sizes.
+   */
+  private int values(int leftStart, int leftEnd, int rightStart, int rightEnd) {
+    int order = Boolean.compare(isEmptyArray(right, rightStart), isEmptyArray(left, leftStart));
+    for (int i = leftStart, j = rightStart; order == 0 && i < leftEnd && j < rightEnd; ) {
+      int iEnd = endOfToken(left, i, leftEnd);
+      int jEnd = endOfToken(right, j, rightEnd);
+      order = Integer.compare(kind(left[i]), kind(right[j]));
+      if (order == 0 && (left[i] == '[' || left[i] == '{')) {
+        order = Integer.compare(size(left, i, leftEnd), size(right, j, rightEnd));
+      } else if (order == 0 && !Arrays.equals(left, i, iEnd, right, j, jEnd)) {
+        order = scalars(text(left, i, iEnd), text(right, j, jEnd));
+      }
+      i = iEnd;
+      j = jEnd;
     }
-    return switch (first) {
-      case '"' -> compareStrings(left.string(i), right.string(j));
-      case 'n', 't', 'f' -> Character.compare(first, right.at(j));
-      case '[', '{' -> items(items(left, i), items(right, j));
-      default ->
-          compareNumbers(
-              left.text().substring(i, left.skipValue(i)),
-              right.text().substring(j, right.skipValue(j)));
-    };
+    return order;
   }
 
-  private static int kind(char first) {
+  private static boolean isEmptyArray(byte[] json, int at) {
+    return json[at] == '[' && json[at + 1] == ']';
+  }
+
+  private static int kind(byte first) {
     return switch (first) {
       case 'n' -> 0;
       case '"' -> 1;
@@ -78,32 +91,54 @@ public final class JsonOrder {
     };
   }
 
-  private int items(List<Integer> lefts, List<Integer> rights) {
-    int order = Integer.compare(lefts.size(), rights.size());
-    for (int k = 0; order == 0 && k < lefts.size(); k++) {
-      order = values(lefts.get(k), rights.get(k));
-    }
-    return order;
+  private static String text(byte[] json, int start, int end) {
+    return new String(json, start, end - start, StandardCharsets.UTF_8);
   }
 
-  /** The positions of an array's elements, or of an object's names and values in JSONB's order. */
-  private static List<Integer> items(JsonText json, int start) {
-    List<Integer> positions = new ArrayList<>();
-    int at = json.skipBlanks(start + 1);
-    while (json.at(at) != ']' && json.at(at) != '}') {
-      positions.add(at);
-      at = json.skipBlanks(json.skipValue(at));
-      if (json.at(at) == ',' || json.at(at) == ':') {
-        at = json.skipBlanks(at + 1);
+  private static int scalars(String first, String second) {
+    return switch (first.charAt(0)) {
+      case '"' -> compareStrings(new JsonText(first).string(0), new JsonText(second).string(0));
+      case 't', 'f' -> Character.compare(first.charAt(0), second.charAt(0));
+      default -> compareNumbers(first, second);
+    };
+  }
+
+  /** The end of a scalar, or of one character of punctuation. */
+  private static int endOfToken(byte[] json, int start, int end) {
+    int at = start + 1;
+    if (json[start] == '"') {
+      while (json[at] != '"') {
+        at += json[at] == '\\' ? 2 : 1;
+      }
+      return at + 1;
+    }
+    if (!isPunctuation(json[start])) {
+      while (at < end && !isPunctuation(json[at])) {
+        at++;
       }
     }
-    if (json.at(start) == '[') {
-      return positions;
+    return at;
+  }
+
+  private static boolean isPunctuation(byte character) {
+    return switch (character) {
+      case '[', ']', '{', '}', ',', ':', ' ' -> true;
+      default -> false;
+    };
+  }
+
+  /** The number of elements or members of a container. */
+  private static int size(byte[] json, int start, int end) {
+    int size = json[start + 1] == ']' || json[start + 1] == '}' ? 0 : 1;
+    for (int at = start + 1, depth = 1; depth > 0 && at < end; at++) {
+      switch (json[at]) {
+        case '"' -> at = endOfToken(json, at, end) - 1;
+        case '[', '{' -> depth++;
+        case ']', '}' -> depth--;
+        case ',' -> size += depth == 1 ? 1 : 0;
+        default -> {}
+      }
     }
-    Map<String, List<Integer>> members = new TreeMap<>(CanonicalJson.ORDER);
-    for (int k = 0; k < positions.size(); k += 2) {
-      members.put(json.string(positions.get(k)), positions.subList(k, k + 2));
-    }
-    return members.values().stream().flatMap(List::stream).toList();
+    return size;
   }
 }

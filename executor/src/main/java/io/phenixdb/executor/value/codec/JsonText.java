@@ -178,6 +178,13 @@ public final class JsonText {
     return i + 1;
   }
 
+  /** Whether the string between two positions has some characters. */
+  public boolean isString(int start, int end, String characters) {
+    return text.indexOf('\\', start, end) >= 0
+        ? string(start).equals(characters)
+        : end - start - 2 == characters.length() && text.startsWith(characters, start + 1);
+  }
+
   /** The characters of the string that starts at a position, escapes resolved. */
   public String string(int position) {
     int end = skipString(position) - 1;

@@ -96,7 +96,7 @@ public interface ValueOrder {
   }
 
   private static int compareJson(BytesColumn a, int i, BytesColumn b, int j) {
-    return compareBytes(a, i, b, j) == 0 ? 0 : JsonOrder.compare(a.string(i), b.string(j));
+    return compareBytes(a, i, b, j) == 0 ? 0 : JsonOrder.compare(a, i, b, j);
   }
 
   private static int compareWide(BytesColumn a, int i, BytesColumn b, int j) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.value.codec.CanonicalJson;
 import io.phenixdb.executor.value.codec.JsonText;
-import io.phenixdb.executor.value.codec.JsonbSyntax;
+import io.phenixdb.executor.value.codec.JsonbParser;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -71,7 +71,7 @@ class JsonBytesTest {
   }
 
   @Test
-  void aTextThatIsRecognizedAsJsonbIsValidAndCanonical() {
+  void aTextThatTheParserAcceptsIsValidAndBecomesCanonical() {
     int recognized = 0;
     for (int i = 0; i < 20_000; i++) {
       StringBuilder text = new StringBuilder(i % 2 == 0 ? value(2) : CanonicalJson.text(value(3)));
@@ -79,10 +79,10 @@ class JsonBytesTest {
         text.deleteCharAt(random.nextInt(text.length()));
       }
       byte[] bytes = text.toString().getBytes(UTF_8);
-      if (JsonbSyntax.matches(bytes, 0, bytes.length)) {
+      if (JsonbParser.attempt(bytes, 0, bytes.length) instanceof byte[] parsed) {
         String json = new String(bytes, UTF_8);
         JsonText.validate(json);
-        assertEquals(CanonicalJson.text(json), json);
+        assertEquals(CanonicalJson.text(json), new String(parsed, UTF_8), json);
         recognized++;
       }
     }

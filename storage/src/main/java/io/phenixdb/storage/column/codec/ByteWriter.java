@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 
 /** A growing little-endian byte buffer. Confined to one thread. */
 public final class ByteWriter {
@@ -47,6 +48,11 @@ public final class ByteWriter {
   /** Forgets what was written and keeps the room. */
   public void clear() {
     size = 0;
+  }
+
+  /** Forgets the bytes from a position on. */
+  public void truncate(int length) {
+    size = Objects.checkIndex(length, size + 1);
   }
 
   private int grow(int count) {
