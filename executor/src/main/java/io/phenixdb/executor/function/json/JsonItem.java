@@ -52,12 +52,12 @@ record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
     int found = -1;
     int at = document.skipBlanks(start + 1);
     while (document.at(at) == '"') {
-      int nameEnd = document.skipString(at);
+      int nameEnd = document.skipValid(at);
       int value = document.skipBlanks(document.skipBlanks(nameEnd) + 1);
       if (document.isString(at, nameEnd, name)) {
         found = value;
       }
-      at = document.skipBlanks(document.skipValue(value));
+      at = document.skipBlanks(document.skipValid(value));
       at = document.at(at) == ',' ? document.skipBlanks(at + 1) : at;
     }
     return found < 0 ? null : new JsonItem(document, found);
