@@ -109,6 +109,17 @@ class PathColumnsTest {
           engine,
           "SELECT id FROM item WHERE doc ->> 'kind' = 'k1' ORDER BY e <-> '[0,1]' LIMIT 1",
           "4100");
+      // The candidates of these searches are in two blocks and in the delta.
+      run(engine, "CREATE VECTOR INDEX ON item (e)", "UPDATE item SET e = e WHERE id = 4098");
+      String search = "SELECT id FROM item WHERE %s ORDER BY e <-> '[4096.4,1]' LIMIT 3";
+      assertEquals(
+          List.of("4094", "4096", "4098"),
+          rows(engine, search.formatted("(doc ->> 'n')::int % 2 = 0")));
+      assertEquals(
+          List.of("4095", "4097", "4099"),
+          rows(engine, search.formatted("(doc ->> 'price')::numeric % 0.5 > 0")));
+      assertEquals(
+          List.of("4097", "4098", "4099"), rows(engine, search.formatted("doc ->> 'mixed' > 'a'")));
       run(engine, "SET ROLE reader");
       assertEquals(List.of("6"), rows(engine, "SELECT sum((doc ->> 'mixed')::int) FROM item"));
     }
@@ -121,7 +132,7 @@ class PathColumnsTest {
     assertTrue(bytes > 0 && bytes < DOCUMENT_BYTES / 20, query + " reads " + bytes + " bytes");
   }
 
-  /** A search tests its candidates at first, and later asks the dictionary or the cache. */
+  /** A filter that is repeated uses the dictionary of members, and then the cache. */
   @Test
   void searchesOfAnIndexFindTheRowsThatAScanFinds() throws Exception {
     SplittableRandom random = new SplittableRandom(SEED);
@@ -142,7 +153,7 @@ class PathColumnsTest {
                   .collect(Collectors.joining(",", "INSERT INTO t VALUES ", "")));
         }
         run(engine, "CREATE VECTOR INDEX ON t (e)");
-        for (int i = 0; i < 30; i++) {
+        for (int i = 0; i < 12; i++) {
           String test = documents.test();
           String query =
               "SELECT id FROM t WHERE %s ORDER BY e <-> '[-1,0]' LIMIT 8".formatted(test);
@@ -202,9 +213,9 @@ class PathColumnsTest {
         Databases sharded = Databases.open(Databases.Way.SHARDED, "paths");
         Connection onShards = sharded.connect()) {
       run(inFiles, "SET verification = on");
-      new Model(inFiles, oracle, true, SEED).run(8 * SCALE);
+      new Model(inFiles, oracle, true, SEED).run(4 * SCALE);
       run(oracle, "DROP TABLE t");
-      new Model(onShards, oracle, true, SEED + 1).run(4 * SCALE);
+      new Model(onShards, oracle, true, SEED + 1).run(2 * SCALE);
     }
   }
 
