@@ -13,6 +13,8 @@
     <dependency><groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId></dependency>
     <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
+    <!-- Lists the parser's classes. -->
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
     <!-- The reference evaluator uses the binder and the scalar functions. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-executor</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId><scope>test</scope></dependency>

@@ -44,32 +44,8 @@ public class FunctionReachTest {
   /** A rare form gets further calls until one has a value. */
   private static final int MAX_CALLS_A_FORM = 40;
 
-  private static final String OBJECTS =
-      """
-      SET TIME ZONE 'America/New_York'; SET statement_timeout = '10s';
-      CREATE TYPE mood AS ENUM ('sad', 'calm', 'glad');
-      CREATE TYPE pair AS (a integer, b text);
-      CREATE TABLE part (id serial PRIMARY KEY, name text CONSTRAINT named CHECK (name <> ''), weight integer DEFAULT 7);
-      CREATE INDEX by_name ON part (name DESC, weight);
-      CREATE TABLE event (day date) PARTITION BY RANGE (day);
-      CREATE TABLE may PARTITION OF event FOR VALUES FROM ('2026-05-01') TO ('2026-06-01');
-      CREATE VIEW light AS SELECT id FROM part;
-      CREATE SEQUENCE ticket;
-      CREATE FUNCTION twice(n integer, unit text DEFAULT 'g') RETURNS integer LANGUAGE sql AS 'SELECT 2 * n';
-      CREATE FUNCTION halve(n integer, parts integer DEFAULT 2) RETURNS integer LANGUAGE sql AS 'SELECT n / parts';
-      COMMENT ON TABLE part IS 'Parts'; COMMENT ON COLUMN part.name IS 'A name'
-      """;
-
-  private static final List<String> EXTENSIONS =
-      List.of(
-          "vector",
-          "pg_trgm",
-          "hstore",
-          "ltree",
-          "pgcrypto",
-          "fuzzystrmatch",
-          "unaccent",
-          "citext");
+  private static final String SETTINGS =
+      "SET TIME ZONE 'America/New_York'; SET statement_timeout = '10s'";
 
   /** How a call compares. */
   private enum Verdict {
@@ -129,8 +105,10 @@ public class FunctionReachTest {
             DriverManager.getConnection(
                 founder.getMetaData().getURL().replace("user=phenix", "user=postgres"));
         Connection postgres = connect(server, engine.getCatalog())) {
-      execute(postgres, OBJECTS);
-      for (String definition : OBJECTS.split(";", -1)) {
+      execute(postgres, SETTINGS);
+      execute(engine, SETTINGS);
+      for (String definition : CallObjects.DEFINITIONS) {
+        execute(postgres, definition);
         try {
           execute(engine, definition);
         } catch (SQLException e) {
@@ -162,7 +140,7 @@ public class FunctionReachTest {
       execute(owner, "CREATE DATABASE " + name + " TEMPLATE template0 LOCALE 'C.UTF-8'");
     }
     Connection connection = DriverManager.getConnection(server.url(name));
-    for (String extension : EXTENSIONS) {
+    for (String extension : CallObjects.EXTENSIONS) {
       execute(connection, "CREATE EXTENSION " + extension);
     }
     return connection;

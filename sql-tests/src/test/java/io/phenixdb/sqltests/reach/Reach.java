@@ -1,6 +1,6 @@
 package io.phenixdb.sqltests.reach;
 
-import io.phenixdb.sqltests.reach.Universe.Group;
+import io.phenixdb.sqltests.language.Universe.Group;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

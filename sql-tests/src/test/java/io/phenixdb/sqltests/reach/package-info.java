@@ -1,7 +1,4 @@
-/**
- * Measures which parts of the language the generators run under a judge. The parts come from the
- * parser's classes, the grammar and the function registry.
- */
+/** Measures which parts of the language the generators run under a judge. */
 @NullMarked
 package io.phenixdb.sqltests.reach;
 

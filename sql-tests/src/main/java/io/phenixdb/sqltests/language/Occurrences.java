@@ -1,4 +1,4 @@
-package io.phenixdb.sqltests.reach;
+package io.phenixdb.sqltests.language;
 
 import io.phenixdb.executor.session.transaction.CursorCommand;
 import io.phenixdb.parser.PhenixParser;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Counts the statements in whose syntax trees each item occurs. The body of a routine in PL/pgSQL
  * counts for the later statements that call it. Confined to one thread.
  */
-final class Occurrences {
+public final class Occurrences {
   /** The standard writes these functions without parentheses. */
   private static final String NILADIC = "(current_|local|session_|system_)\\w+|user";
 
@@ -39,7 +39,7 @@ final class Occurrences {
   private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** The statements of one generator, in the order in which they ran. */
-  static Map<String, Integer> in(List<String> statements) {
+  public static Map<String, Integer> in(List<String> statements) {
     Occurrences occurrences = new Occurrences();
     for (String sql : statements) {
       occurrences.found.clear();

@@ -1,11 +1,11 @@
-package io.phenixdb.sqltests.reach;
+package io.phenixdb.sqltests.language;
 
 import java.util.Locale;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 
 /** The names of the parts of the language, as the report and the list of reasons have them. */
-final class Item {
+public final class Item {
   private Item() {}
 
   /** Such as {@code Step.Assign}. */
@@ -27,7 +27,7 @@ final class Item {
   }
 
   /** Such as {@code abs()}. */
-  static String ofFunction(String name) {
+  public static String ofFunction(String name) {
     return name.toLowerCase(Locale.ROOT) + "()";
   }
 }

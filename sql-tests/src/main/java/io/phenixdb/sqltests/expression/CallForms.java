@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * The ways to call the built-in functions: the signatures that PostgreSQL has for their names, and
  * the lines of {@code calls.txt}. Immutable.
  */
-final class CallForms {
+public final class CallForms {
   /** The functions whose results depend on their arguments alone, or on settings too. */
   private static final String SIGNATURES =
       """
@@ -61,7 +61,12 @@ final class CallForms {
    *     ...
    * @param plain the expression for PostgreSQL
    */
-  record Form(String function, List<String> kinds, String own, String plain) {}
+  public record Form(String function, List<String> kinds, String own, String plain) {
+    /** Whether the call is that of an aggregate or window function. */
+    public boolean isOverRows() {
+      return own.matches(".*(\\ba1\\b| OVER ).*");
+    }
+  }
 
   /** The queries of one call. */
   record Call(String own, String plain) {}
@@ -69,7 +74,8 @@ final class CallForms {
   private final Map<String, List<String>> values = new HashMap<>();
   private final List<Form> forms = new ArrayList<>();
 
-  CallForms(Set<String> functions, Connection postgres) throws SQLException {
+  /** The forms of some functions. The database of PostgreSQL has the {@link CallObjects}. */
+  public CallForms(Set<String> functions, Connection postgres) throws SQLException {
     EdgeValue.BY_TYPE.forEach(
         (type, edges) -> values.put(type, edges.stream().map(EdgeValue::literal).toList()));
     for (List<String> line : FunctionFiles.read("arguments.txt")) {
@@ -94,8 +100,19 @@ final class CallForms {
     addSignatures(functions, postgres);
   }
 
-  List<Form> forms() {
+  /** The forms, those of {@code calls.txt} first. */
+  public List<Form> forms() {
     return forms;
+  }
+
+  /** The kinds of a form's arguments, with integers for the polymorphic types. */
+  public static List<String> concreteKinds(Form form) {
+    return form.kinds().stream().map(kind -> concrete(kind, FAMILIES.getFirst())).toList();
+  }
+
+  /** The constants of a concrete kind, as SQL. */
+  public List<String> constants(String kind) {
+    return Objects.requireNonNull(values.get(kind), kind);
   }
 
   private static String arguments(String prefix, int count) {
@@ -156,9 +173,9 @@ final class CallForms {
                 kind.equals("\"any\"")
                     ? draw.of(List.copyOf(EdgeValue.BY_TYPE.keySet()))
                     : concrete(kind, family))
-            .map(kind -> Objects.requireNonNull(values.get(kind), kind))
+            .map(this::constants)
             .toList();
-    boolean overRows = form.own().matches(".*(\\ba1\\b| OVER ).*");
+    boolean overRows = form.isOverRows();
     if (!overRows && (choices.isEmpty() || draw.chance(50))) {
       List<String> constants = choices.stream().map(draw::of).toList();
       IntFunction<String> constant = i -> constants.get(i - 1);
@@ -181,7 +198,8 @@ final class CallForms {
         "SELECT " + filled(form.plain(), column) + from);
   }
 
-  private static String filled(String template, IntFunction<String> argument) {
+  /** An expression of a form, with a text in place of each of $1, $2, ... */
+  public static String filled(String template, IntFunction<String> argument) {
     return Pattern.compile("\\$(\\d)")
         .matcher(template)
         .replaceAll(

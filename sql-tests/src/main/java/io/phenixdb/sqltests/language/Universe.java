@@ -1,4 +1,4 @@
-package io.phenixdb.sqltests.reach;
+package io.phenixdb.sqltests.language;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -45,10 +45,11 @@ import org.apache.calcite.sql.SqlTypeNameSpec;
  *   <li>The built-in functions.
  * </ul>
  */
-final class Universe {
+public final class Universe {
   static final String PARSER = "io.phenixdb.parser";
 
-  enum Group {
+  /** The kinds of parts. */
+  public enum Group {
     STATEMENT,
     NODE,
     FUNCTION
@@ -60,7 +61,8 @@ final class Universe {
 
   private Universe() {}
 
-  static Map<String, Group> items() throws IOException, ReflectiveOperationException {
+  /** All parts by their {@link Item} names. */
+  public static Map<String, Group> items() throws IOException, ReflectiveOperationException {
     Universe universe = new Universe();
     BuiltInNames.callable()
         .forEach(name -> universe.items.put(Item.ofFunction(name), Group.FUNCTION));
