@@ -5,6 +5,7 @@ import io.phenixdb.benchmarks.arrow.ArrowCommand;
 import io.phenixdb.benchmarks.branch.BranchCommand;
 import io.phenixdb.benchmarks.catalog.CatalogCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
+import io.phenixdb.benchmarks.features.FeaturesCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.live.LiveCommand;
 import io.phenixdb.benchmarks.recall.RecallCommand;
@@ -41,6 +42,7 @@ public final class Main {
       case "branch" -> new BranchCommand();
       case "catalog" -> new CatalogCommand();
       case "embeddings" -> new EmbeddingsCommand();
+      case "features" -> new FeaturesCommand();
       case "forecast" -> new ForecastCommand();
       case "live" -> new LiveCommand();
       case "regress" -> new RegressCommand();

@@ -21,6 +21,7 @@ class HelpTest {
         "branch",
         "catalog",
         "embeddings",
+        "features",
         "forecast",
         "live",
         "recall",

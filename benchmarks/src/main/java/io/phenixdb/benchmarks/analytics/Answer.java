@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** The rows of a query as texts, to compare those of two databases. */
-record Answer(List<List<String>> rows) {
+public record Answer(List<List<String>> rows) {
   /** Databases divide and average decimals to different scales; sums must be equal. */
   private static final double TOLERANCE = 1e-6;
 
   /** A number with more digits after the point is a quotient, which DuckDB computes as a double. */
   private static final int EXACT_SCALE = 8;
 
-  Answer {
+  public Answer {
     rows = List.copyOf(rows);
   }
 
   /** Reads all rows. */
-  static Answer of(ResultSet result) throws SQLException {
+  public static Answer of(ResultSet result) throws SQLException {
     List<List<String>> rows = new ArrayList<>();
     int width = result.getMetaData().getColumnCount();
     while (result.next()) {
@@ -36,7 +36,7 @@ record Answer(List<List<String>> rows) {
   }
 
   /** How another answer differs from this one, rows in any order; empty when it does not. */
-  Optional<String> difference(Answer other) {
+  public Optional<String> difference(Answer other) {
     if (rows.size() != other.rows.size()) {
       return Optional.of(other.rows.size() + " rows, expected " + rows.size());
     }
@@ -93,7 +93,7 @@ record Answer(List<List<String>> rows) {
     }
     BigDecimal wanted = new BigDecimal(expected);
     BigDecimal had = new BigDecimal(found);
-    if (wanted.scale() == had.scale() && wanted.scale() <= EXACT_SCALE) {
+    if (wanted.scale() == had.scale() && wanted.scale() >= 0 && wanted.scale() <= EXACT_SCALE) {
       return wanted.equals(had);
     }
     BigDecimal lastDigit = BigDecimal.ONE.movePointLeft(Math.min(wanted.scale(), had.scale()));

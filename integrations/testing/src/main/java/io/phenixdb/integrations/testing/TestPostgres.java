@@ -140,14 +140,26 @@ public final class TestPostgres implements AutoCloseable {
     run("pg_ctl", List.of("-w", "-l", directory.resolve("log").toString(), "-o", options, "start"));
   }
 
+  /** The processes that the server has now. */
+  public Stream<ProcessHandle> processes() {
+    ProcessHandle postmaster = postmaster();
+    return Stream.concat(postmaster.descendants(), Stream.of(postmaster));
+  }
+
+  private ProcessHandle postmaster() {
+    try {
+      String pid = Files.readAllLines(directory.resolve("postmaster.pid")).get(0);
+      return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Ends all processes of the server with SIGKILL, and starts it again on the same port. */
   public void killAndRestart() throws IOException, InterruptedException {
-    Path pidFile = directory.resolve("postmaster.pid");
-    String pid = Files.readAllLines(pidFile).get(0);
-    ProcessHandle postmaster = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
-    Programs.run(List.of("kill", "-STOP", pid)); // It must start no process that the list lacks.
-    List<ProcessHandle> all =
-        Stream.concat(postmaster.descendants(), Stream.of(postmaster)).toList();
+    // It must start no process that the list lacks.
+    Programs.run(List.of("kill", "-STOP", Long.toString(postmaster().pid())));
+    List<ProcessHandle> all = processes().toList();
     all.forEach(ProcessHandle::destroyForcibly);
     all.stream().map(ProcessHandle::onExit).toList().forEach(CompletableFuture::join);
     launch();
@@ -159,8 +171,14 @@ public final class TestPostgres implements AutoCloseable {
    */
   public static TestPostgres startWithDefaults(String... except)
       throws IOException, InterruptedException {
+    return startWithDefaults(defaultBin(), except);
+  }
+
+  /** As {@link #startWithDefaults(String...)}, with the programs of a directory. */
+  public static TestPostgres startWithDefaults(Path bin, String... except)
+      throws IOException, InterruptedException {
     return start(
-        defaultBin(),
+        bin,
         List.of(),
         Arrays.stream(except).map(setting -> "-c " + setting).collect(Collectors.joining(" ")));
   }

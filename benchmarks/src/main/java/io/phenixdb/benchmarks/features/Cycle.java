@@ -1,0 +1,63 @@
+package io.phenixdb.benchmarks.features;
+
+import io.phenixdb.benchmarks.analytics.Answer;
+import io.phenixdb.benchmarks.measure.Summary;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Steps on one system at one size. They leave the database as they found it, so they can be
+ * repeated. Confined to one thread.
+ */
+final class Cycle {
+  private final List<Step> steps;
+
+  /** For each round, the microseconds of each step. */
+  private final List<double[]> rounds = new ArrayList<>();
+
+  Cycle(List<Step> steps) {
+    this.steps = List.copyOf(steps);
+  }
+
+  List<Step> steps() {
+    return steps;
+  }
+
+  /**
+   * Runs the first round, and returns the answer of each step.
+   *
+   * @throws IllegalStateException if a step fails
+   */
+  List<Answer> answers() {
+    return steps.stream().map(Cycle::run).toList();
+  }
+
+  /** Runs a further round, and keeps its times by a clock of nanoseconds. */
+  void time(LongSupplier clock) {
+    double[] micros = new double[steps.size()];
+    for (int i = 0; i < micros.length; i++) {
+      if (steps.get(i).role() != Step.Role.CHECK) {
+        long start = clock.getAsLong();
+        run(steps.get(i));
+        micros[i] = (clock.getAsLong() - start) / 1e3;
+      }
+    }
+    rounds.add(micros);
+  }
+
+  private static Answer run(Step step) {
+    try {
+      return step.action().call();
+    } catch (Exception e) {
+      throw new IllegalStateException(step.name() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The median time of a step in the later half of the rounds. The earlier half is the warm-up. */
+  double micros(int step) {
+    double[] all = rounds.stream().mapToDouble(round -> round[step]).toArray();
+    return Summary.of(Arrays.copyOfRange(all, all.length / 2, all.length)).median();
+  }
+}
