@@ -50,11 +50,12 @@ final class ArrayDimensions {
     return (row, out) -> {
       List<Integer> lengths = lengths(args, row);
       long dimension = args.longAt(1, row);
-      long first = args.count() > 2 ? args.longAt(2, row) : 1;
+      boolean reverse = args.count() > 2 && args.longAt(2, row) != 0;
+      long first = args.count() > 3 ? args.longAt(3, row) : 1;
       int count =
           dimension < 1 || dimension > lengths.size() ? 0 : lengths.get((int) dimension - 1);
       for (int i = 0; i < count; i++) {
-        out.elements().appendLong(first + i);
+        out.elements().appendLong(first + (reverse ? count - 1 - i : i));
       }
       out.endArray();
     };

@@ -113,11 +113,12 @@ final class FunctionCalls implements CatalogCalls {
               .stream()
                   .map(oid -> oid == null ? null : names.text(reference(first), (Long) oid))
                   .toList();
-      case FORMAT_TYPE -> type(first, (Long) arguments[1]);
+      case FORMAT_TYPE ->
+          first == null ? null : type(number(first, "regtype"), (Long) arguments[1]);
       case OIDVECTORTYPES ->
           ((List<?>) present(first))
               .stream().map(oid -> type(oid, null)).collect(Collectors.joining(", "));
-      case PG_GET_CONSTRAINTDEF -> constraint((Long) first, isTrue(arguments, 1));
+      case PG_GET_CONSTRAINTDEF -> constraint(number(first), isTrue(arguments, 1));
       case PG_GET_INDEXDEF -> index(names.relation(present(first)), arguments);
       case PG_GET_VIEWDEF -> {
         Relation view = names.relation(present(first));
@@ -137,30 +138,30 @@ final class FunctionCalls implements CatalogCalls {
               ? List.of(found.type(), found.names(), found.arguments())
               : null;
       case PG_STAT_STATEMENTS_RESET -> statements.reset(arguments);
-      case PG_GET_RULEDEF -> rule((Long) present(first));
+      case PG_GET_RULEDEF -> rule(number(first));
 
       case PG_GET_EXPR ->
           PartitionTexts.isBound((String) present(first))
               ? first
               : expression((String) present(first), arguments[1]);
-      case PG_GET_TRIGGERDEF -> trigger((Long) first, isTrue(arguments, 1));
+      case PG_GET_TRIGGERDEF -> trigger(number(first), isTrue(arguments, 1));
       case PG_GET_FUNCTIONDEF,
           PG_GET_FUNCTION_SQLBODY,
           PG_GET_FUNCTION_RESULT,
           PG_GET_FUNCTION_ARGUMENTS,
           PG_GET_FUNCTION_IDENTITY_ARGUMENTS ->
-          function(function, (Long) present(first));
+          function(function, number(first, "regproc"));
       case PG_GET_SERIAL_SEQUENCE ->
           sequence((String) present(first), (String) present(arguments[1]));
       case PG_GET_USERBYID -> role((Long) present(first));
       case PG_TABLE_IS_VISIBLE -> isVisible(names.relation(present(first)));
       case PG_MY_TEMP_SCHEMA -> ownTemporarySchema();
       case PG_IS_OTHER_TEMP_SCHEMA ->
-          (Long) present(first) != ownTemporarySchema()
-              && objects.schema((Long) present(first)) instanceof String schema
+          number(first, "regnamespace") != ownTemporarySchema()
+              && objects.schema(number(first, "regnamespace")) instanceof String schema
               && schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
-      case PG_TYPE_IS_VISIBLE -> types.isVisible(number(first));
-      case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction(number(first));
+      case PG_TYPE_IS_VISIBLE -> types.isVisible(number(first, "regtype"));
+      case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction(number(first, "regproc"));
       case PG_COLLATION_IS_VISIBLE -> isVisibleCollation(number(first));
       // They stand in pg_catalog, which every session searches.
       case PG_OPCLASS_IS_VISIBLE -> AccessMethods.isClass(number(first)) ? true : null;
@@ -171,9 +172,9 @@ final class FunctionCalls implements CatalogCalls {
           PG_STATISTICS_OBJ_IS_VISIBLE,
           PG_TS_CONFIG_IS_VISIBLE ->
           null;
-      case OBJ_DESCRIPTION -> comment((Long) present(first), (String) second(arguments));
+      case OBJ_DESCRIPTION -> comment(number(first), (String) second(arguments));
       case SHOBJ_DESCRIPTION -> null;
-      case COL_DESCRIPTION -> columnComment((Long) present(first), (Long) present(arguments[1]));
+      case COL_DESCRIPTION -> columnComment(number(first), (Long) present(arguments[1]));
       case ACLDEFAULT ->
           AccessLists.defaults((String) present(first), role((Long) present(arguments[1])));
       case HAS_TABLE_PRIVILEGE, HAS_ANY_COLUMN_PRIVILEGE, HAS_SEQUENCE_PRIVILEGE -> {
@@ -270,7 +271,7 @@ final class FunctionCalls implements CatalogCalls {
               (String) present(arguments[2]),
               (Long) present(arguments[3]));
       case PG_GET_FUNCTION_ARG_DEFAULT ->
-          parameterDefault(number(first), (Long) present(arguments[1]));
+          parameterDefault(number(first, "regproc"), (Long) present(arguments[1]));
       case PG_INDEXAM_HAS_PROPERTY ->
           AccessMethods.has((Long) present(first), (String) present(arguments[1]));
       case PG_COLUMN_IS_UPDATABLE ->
@@ -311,10 +312,14 @@ final class FunctionCalls implements CatalogCalls {
         .of(number(arguments[0]), number(arguments[1]), number(arguments[2]));
   }
 
-  /** An OID, which may be written as a text. */
   private long number(@Nullable Object argument) {
+    return number(argument, "regclass");
+  }
+
+  /** An OID. A text is a name of the given type, which is how a table stores such a value. */
+  private long number(@Nullable Object argument, String type) {
     return argument instanceof String text
-        ? Objects.requireNonNull(oid(new Object[] {"regclass"}, text))
+        ? Objects.requireNonNull(oid(new Object[] {type}, text))
         : (Long) present(argument);
   }
 

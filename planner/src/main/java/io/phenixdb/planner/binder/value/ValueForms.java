@@ -76,15 +76,7 @@ final class ValueForms {
                             functions.call(call.renamed("QUOTE_LITERAL")),
                             functions.make().text("NULL")))));
 
-    forms.put(
-        "ARRAY_SUBSCRIPTS",
-        Form.of(
-            2,
-            (functions, call) ->
-                call.get(0).getType() instanceof ZeroBasedSqlType
-                    ? functions.declared(
-                        call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
-                    : null));
+    forms.put("ARRAY_SUBSCRIPTS", ValueForms::subscripts);
     forms.put("TO_CHAR", Form.of(2, ValueForms::formatted));
     forms.put("SERIES", ValueForms::series);
     forms.put("$DATE_SERIES", Form.of(3, ValueForms::dates));
@@ -455,5 +447,15 @@ final class ValueForms {
             call.get(0),
             functions.coercion().convert(call.get(1), DataType.VARCHAR),
             make.integer(call.type(0).kind() == TypeKind.REAL ? REAL_DIGITS : DOUBLE_DIGITS)));
+  }
+
+  /** The subscripts of the catalog's vectors begin at 0. */
+  private static @Nullable RexNode subscripts(Functions functions, Call call) {
+    if (call.size() < 2 || !(call.get(0).getType() instanceof ZeroBasedSqlType)) {
+      return null;
+    }
+    RexNode reverse = call.size() > 2 ? call.get(2) : functions.make().truth(false);
+    return functions.declared(
+        call.to(call.name(), call.get(0), call.get(1), reverse, functions.make().integer(0)));
   }
 }

@@ -62,9 +62,16 @@ public enum ArrayFunction implements ScalarFunction {
           .written("ARRAY_CAT")),
   /** The array itself; an empty one for NULL. */
   ARRAY_OR_EMPTY(takes(ANY_ARRAY).gives(typeOf(0)).neverNull().seesNulls().hidden()),
-  /** Arguments: array, dimension [, position of the first element]; the positions of all. */
+  /**
+   * Arguments: array, dimension, whether to reverse, position of the first element; the positions
+   * of all.
+   */
   ARRAY_SUBSCRIPTS(
-      takes(ANY_ARRAY, INTEGER, INTEGER).requiring(2).gives(array(INTEGER)).nullable().hidden()),
+      takes(ANY_ARRAY, INTEGER, BOOLEAN, INTEGER)
+          .requiring(2)
+          .gives(array(INTEGER))
+          .nullable()
+          .hidden()),
   /** Argument: an array of whole numbers; an array of each with its position, from 1. */
   ARRAY_PAIRS(takes(ANY_ARRAY).gives(array(array(INTEGER))).nullable().hidden()),
   /** Arguments: array, separator [, text of NULL]. */

@@ -81,7 +81,7 @@ public enum CatalogFunction implements ScalarFunction {
   PG_GET_USERBYID(about(takes(BIGINT), VARCHAR)),
   PG_TABLE_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
   /** Whether a schema holds the temporary tables of another session. */
-  PG_IS_OTHER_TEMP_SCHEMA(about(takes(BIGINT), BOOLEAN)),
+  PG_IS_OTHER_TEMP_SCHEMA(about(takes(ANY), BOOLEAN)),
   /** The schema of the temporary tables of this session, or 0. */
   PG_MY_TEMP_SCHEMA(about(takes(), BIGINT)),
   PG_TYPE_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
