@@ -19,6 +19,9 @@ public final class Exponentials {
   /** Beyond this, a power of e overflows or is zero. */
   private static final double MAX_EXPONENT = 6_000;
 
+  /** Beyond this power of ten, a logarithm is that of the significand plus a multiple of ln 10. */
+  private static final int MAX_DIRECT_EXPONENT = 20;
+
   private static final BigDecimal TENTH = new BigDecimal("0.1");
 
   private Exponentials() {}
@@ -39,7 +42,6 @@ public final class Exponentials {
     return exp(value, NumericArithmetic.scaleFor((int) exponent, value.scale()));
   }
 
-  /** Halves the argument until Taylor's series converges quickly, and squares the sum as often. */
   private static BigDecimal exp(BigDecimal value, int scale) {
     double estimate = value.doubleValue();
     if (estimate >= MAX_EXPONENT) {
@@ -47,29 +49,13 @@ public final class Exponentials {
     } else if (estimate <= -MAX_EXPONENT) {
       return BigDecimal.valueOf(0, scale);
     }
-    MathContext digits = digits(scale + (int) (estimate * LOG10_OF_E));
-    int halvings = Math.max(0, Math.getExponent(estimate) + 10);
-    BigDecimal small = value.divide(BigDecimal.TWO.pow(halvings), digits);
-    BigDecimal sum = BigDecimal.ONE;
-    BigDecimal term = BigDecimal.ONE;
-    for (int n = 1; counts(term, sum, digits); n++) {
-      term = term.multiply(small, digits).divide(BigDecimal.valueOf(n), digits);
-      sum = sum.add(term, digits);
-    }
-    for (int i = 0; i < halvings; i++) {
-      sum = sum.multiply(sum, digits);
-    }
-    return sum.setScale(scale, RoundingMode.HALF_UP);
+    FixedPoint fixed =
+        FixedPoint.withDigits(scale + GUARD_DIGITS + (int) Math.max(0, estimate * LOG10_OF_E));
+    return fixed.decimal(fixed.exp(fixed.of(value)), scale);
   }
 
   private static MathContext digits(int significant) {
     return new MathContext(Math.max(0, significant) + GUARD_DIGITS);
-  }
-
-  private static boolean counts(BigDecimal term, BigDecimal sum, MathContext digits) {
-    return term.signum() != 0
-        && NumericArithmetic.exponent(sum) - NumericArithmetic.exponent(term)
-            <= digits.getPrecision();
   }
 
   static BigDecimal ln(BigDecimal value) {
@@ -78,21 +64,16 @@ public final class Exponentials {
     return ln(value, digits(scale + exponent)).setScale(scale, RoundingMode.HALF_UP);
   }
 
-  /** Takes square roots until the argument is near 1, and sums the series of 2 artanh there. */
+  /** The logarithm of a positive number, with at least so many significant digits. */
   private static BigDecimal ln(BigDecimal value, MathContext digits) {
-    BigDecimal near = value;
-    int roots = 0;
-    for (; !isNearOne(near); roots++) {
-      near = near.round(digits).sqrt(digits);
+    int exponent = NumericArithmetic.exponent(value);
+    if (Math.abs(exponent) > MAX_DIRECT_EXPONENT) {
+      return ln(value.scaleByPowerOfTen(-exponent), digits)
+          .add(ln(BigDecimal.TEN, digits).multiply(BigDecimal.valueOf(exponent)));
     }
-    BigDecimal power = near.subtract(BigDecimal.ONE).divide(near.add(BigDecimal.ONE), digits);
-    BigDecimal square = power.multiply(power, digits);
-    BigDecimal sum = power;
-    for (int n = 3; counts(power, sum, digits); n += 2) {
-      power = power.multiply(square, digits);
-      sum = sum.add(power.divide(BigDecimal.valueOf(n), digits), digits);
-    }
-    return sum.multiply(BigDecimal.TWO.pow(roots + 1));
+    int scale = digits.getPrecision() - Math.min(0, exponentOfLogarithm(value));
+    FixedPoint fixed = FixedPoint.withDigits(scale + Math.abs(exponent));
+    return fixed.decimal(fixed.ln(fixed.of(value), Math.log(value.doubleValue())), scale);
   }
 
   private static boolean isNearOne(BigDecimal value) {
@@ -104,10 +85,13 @@ public final class Exponentials {
     if (isNearOne(value)) {
       return NumericArithmetic.exponent(value.subtract(BigDecimal.ONE));
     }
+    return (int) Math.log10(Math.abs(estimateOfLogarithm(value)));
+  }
+
+  /** A positive number's natural logarithm, with the absolute error of a double. */
+  private static double estimateOfLogarithm(BigDecimal value) {
     int exponent = NumericArithmetic.exponent(value);
-    double logarithm =
-        Math.log(value.scaleByPowerOfTen(-exponent).doubleValue()) + exponent * LN_OF_TEN;
-    return (int) Math.log10(Math.abs(logarithm));
+    return Math.log(value.scaleByPowerOfTen(-exponent).doubleValue()) + exponent * LN_OF_TEN;
   }
 
   static BigDecimal log(BigDecimal base, BigDecimal value) {
@@ -147,7 +131,7 @@ public final class Exponentials {
     if (base.signum() == 0) {
       return BigDecimal.valueOf(exponent == 0 ? 1 : 0).setScale(scale, RoundingMode.UNNECESSARY);
     }
-    double size = ln(base.abs(), digits(0)).doubleValue() * LOG10_OF_E * exponent;
+    double size = estimateOfLogarithm(base.abs()) * LOG10_OF_E * exponent;
     if (size > Numerics.MAX_WHOLE_DIGITS + 1) {
       throw Numerics.overflow();
     } else if (size < -scale - 1) {
