@@ -106,7 +106,8 @@ public final class ExpressionCompiler {
               ? new ColumnEvaluator(parameter.index(), parameter.type())
               : new ParameterEvaluator(parameter.index(), parameter.type());
       case Expression.Call call ->
-          FunctionCompiler.compile(call.function(), all(call.arguments(), parts), call.type());
+          FunctionCompiler.compile(
+              call.function(), all(CollatedComparisons.operands(call), parts), call.type());
       case Expression.Cast cast -> cast(cast, parts.apply(cast.operand()));
       case Expression.Case branches -> caseOf(branches, parts);
       case Expression.InList list ->

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RawCollationKey;
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
@@ -68,6 +69,9 @@ public final class CollationKeys {
   /** The computation of a function; 0A000 without ICU. */
   public static RowFunction.Factory of(CollationFunction function) {
     OptionalLibrary.ICU.require("an ICU collation");
+    if (function == CollationFunction.COLLATION_ORDER) {
+      return args -> (row, out) -> out.appendLong(order(args, row));
+    }
     return args -> {
       IntFunction<CollationKeys> keys = row -> args.prepared(1, row, new OfLocale());
       return (row, out) -> {
@@ -85,6 +89,21 @@ public final class CollationKeys {
         out.endArray();
       };
     };
+  }
+
+  private static int order(Arguments args, int row) {
+    Collator collator = args.prepared(2, row, new OfLocale()).collator;
+    int order = collator.compare(args.string(0, row), args.string(1, row));
+    return order != 0 || args.longAt(3, row) == 0
+        ? order
+        : Integer.signum(
+            Arrays.compareUnsigned(
+                args.bytes(0),
+                args.start(0, row),
+                args.end(0, row),
+                args.bytes(1),
+                args.start(1, row),
+                args.end(1, row)));
   }
 
   private byte[] sortKey(String text) {

@@ -16,7 +16,9 @@ public enum CollationFunction implements ExtendedFunction {
   COLLATION_KEY(takes(VARCHAR, VARCHAR, BOOLEAN).gives(CITEXT).hidden()),
   /** The key of each element. */
   COLLATION_KEYS(
-      takes(DataType.array(VARCHAR), VARCHAR, BOOLEAN).gives(DataType.array(CITEXT)).hidden());
+      takes(DataType.array(VARCHAR), VARCHAR, BOOLEAN).gives(DataType.array(CITEXT)).hidden()),
+  /** Takes two texts, and gives the sign of the comparison of their keys. */
+  COLLATION_ORDER(takes(VARCHAR, VARCHAR, VARCHAR, BOOLEAN).gives(DataType.INTEGER).hidden());
 
   private final Declaration declaration;
 
