@@ -79,6 +79,9 @@ public final class Lexemes {
 
   /** The word that stood in quotes, or without any: a backslash escapes the next character. */
   public static String unescaped(String written, boolean quoted) {
+    if (written.indexOf('\\') < 0 && written.indexOf('\'') < 0) {
+      return written;
+    }
     StringBuilder word = new StringBuilder(written.length());
     for (int at = 0; at < written.length(); at++) {
       char next = written.charAt(at);

@@ -11,8 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The words of a text with their positions, which count from 1: PostgreSQL's {@code tsvector},
@@ -20,14 +18,7 @@ import java.util.regex.Pattern;
  * (highest) to D (the default, which is omitted). Confined to one thread.
  */
 public final class WordList {
-  private static final Pattern WORD =
-      Pattern.compile(
-          "\\s*+(?:"
-              + Lexemes.QUOTED
-              + "|((?:[^\\s:'\\\\]++|\\\\[\\s\\S]?)++))"
-              + "(?::((?:[0-9]{1,7}+[A-Da-d*]*+,)*+[0-9]{1,7}+[A-Da-d*]*+(?![0-9])))?+\\s*+");
-
-  private static final char LEAST_CLASS = 'D';
+  static final char LEAST_CLASS = 'D';
 
   /** So far apart are words without a position, and behind all that have one. */
   private static final int APART = 100;
@@ -101,32 +92,31 @@ public final class WordList {
 
   /** Adds words for as long as there are any; returns where they end. */
   private int take(String text) {
-    Matcher word = WORD.matcher(text);
-    int at = 0;
-    while (at < text.length() && word.region(at, text.length()).lookingAt()) {
-      String lexeme =
-          word.group(2) == null
-              ? Lexemes.unescaped(word.group(1), true)
-              : Lexemes.unescaped(word.group(2), false);
-      words.computeIfAbsent(lexeme, first -> new TreeMap<>());
-      for (String place : word.group(3) == null ? new String[0] : word.group(3).split(",", -1)) {
-        int digits = (int) place.chars().takeWhile(Character::isDigit).count();
-        // An asterisk is an older spelling of the class A.
-        char letter = Character.toUpperCase(place.replace('*', 'A').charAt(place.length() - 1));
-        add(
-            lexeme,
-            Integer.parseInt(place, 0, digits, 10),
-            digits == place.length() ? LEAST_CLASS : letter);
-      }
-      at = word.end();
-    }
-    return at;
+    return WordListScanner.scan(
+        text,
+        new WordListScanner.Receiver() {
+          private SortedMap<Integer, Character> places = Collections.emptySortedMap();
+
+          @Override
+          public void word(String word) {
+            places = words.computeIfAbsent(word, _ -> new TreeMap<>());
+          }
+
+          @Override
+          public void position(int position, char weightClass) {
+            places.merge(position, weightClass, WordList::higher);
+          }
+        });
+  }
+
+  private static Character higher(Character one, Character other) {
+    return one < other ? one : other;
   }
 
   void add(String word, int position, char weightClass) {
     words
         .computeIfAbsent(word, first -> new TreeMap<>())
-        .merge(position, weightClass, (one, other) -> one < other ? one : other);
+        .merge(position, weightClass, WordList::higher);
   }
 
   /**
@@ -239,8 +229,10 @@ public final class WordList {
       text.append(text.isEmpty() ? "" : " ").append(Lexemes.quoted(word));
       char before = ':';
       for (Map.Entry<Integer, Character> place : places.entrySet()) {
-        text.append(before).append(place.getKey());
-        text.append(place.getValue() == LEAST_CLASS ? "" : place.getValue());
+        text.append(before).append(place.getKey().intValue());
+        if (place.getValue() != LEAST_CLASS) {
+          text.append(place.getValue().charValue());
+        }
         before = ',';
       }
     });
