@@ -20,13 +20,24 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Checks and parses XML with the JDK's parser, which is set up to read no external entity or DTD,
- * and to bound nesting and entity expansion. Stateless.
+ * and to bound nesting and entity expansion. Thread-safe.
  */
 public final class XmlText {
   private static final int MAX_DEPTH = 257;
   private static final int MAX_EXPANSIONS = 64_000;
   private static final int MAX_EXPANDED_CHARACTERS = 10_000_000;
   private static final Pattern DECLARATION = Pattern.compile("\\A<\\?xml\\s[^>]*\\?>");
+
+  /**
+   * A new parser costs more than a short text, so each thread keeps one. It is dropped after an
+   * error, a DTD or a longer text, which leave state or large buffers in it.
+   */
+  private static final int MAX_KEPT_CHARACTERS = 1 << 14;
+
+  private static final ThreadLocal<DocumentBuilder> PLAIN_PARSER =
+      ThreadLocal.withInitial(() -> newParser(false));
+  private static final ThreadLocal<DocumentBuilder> NAMESPACE_PARSER =
+      ThreadLocal.withInitial(() -> newParser(true));
 
   private XmlText() {}
 
@@ -86,6 +97,22 @@ public final class XmlText {
   }
 
   private static Document parse(String text, boolean namespaces) throws SAXException {
+    ThreadLocal<DocumentBuilder> kept = namespaces ? NAMESPACE_PARSER : PLAIN_PARSER;
+    boolean keep = false;
+    try {
+      Document document = kept.get().parse(new InputSource(new StringReader(text)));
+      keep = text.length() <= MAX_KEPT_CHARACTERS && document.getDoctype() == null;
+      return document;
+    } catch (IOException e) {
+      throw new SAXException(e);
+    } finally {
+      if (!keep) {
+        kept.remove();
+      }
+    }
+  }
+
+  private static DocumentBuilder newParser(boolean namespaces) {
     DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
     factory.setNamespaceAware(namespaces);
     factory.setCoalescing(true);
@@ -95,12 +122,13 @@ public final class XmlText {
     factory.setAttribute("jdk.xml.maxGeneralEntitySizeLimit", MAX_EXPANDED_CHARACTERS);
     factory.setAttribute("jdk.xml.totalEntitySizeLimit", MAX_EXPANDED_CHARACTERS);
     try {
+      // A kept parser would otherwise collect the names of all documents.
+      factory.setFeature("jdk.xml.resetSymbolTable", true);
+      factory.setFeature("http://apache.org/xml/features/dom/defer-node-expansion", false);
       DocumentBuilder builder = factory.newDocumentBuilder();
       builder.setEntityResolver((_, _) -> new InputSource(new StringReader("")));
       builder.setErrorHandler(new DefaultHandler());
-      return builder.parse(new InputSource(new StringReader(text)));
-    } catch (IOException e) {
-      throw new SAXException(e);
+      return builder;
     } catch (ParserConfigurationException e) {
       throw new IllegalStateException(e);
     }
