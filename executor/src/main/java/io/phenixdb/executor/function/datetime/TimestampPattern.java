@@ -17,8 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +38,6 @@ final class TimestampPattern {
 
   private static final Set<String> WORD_FIELDS =
       TimestampFormat.fields("MON.*|DA?Y|RM|[ABP].*|TZH?|OF");
-  private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
   private static final int MAX_DIGITS = 9;
 
   /** Years of fewer digits are those next to this one. */
@@ -110,11 +107,11 @@ final class TimestampPattern {
           at = Math.min(text.length(), at + field.suffix().length());
           surplus = format.exact() ? 0 : skipBlanks();
         }
-        case TimestampFormat.Literal literal ->
-            literal
-                .text()
-                .chars()
-                .forEach(c -> skip(!literal.quoted() && !format.exact() && isSeparator(c)));
+        case TimestampFormat.Literal literal -> {
+          for (int c = 0; c < literal.text().length(); c++) {
+            skip(!literal.quoted() && !format.exact() && isSeparator(literal.text().charAt(c)));
+          }
+        }
       }
     }
     if (iso && gregorian) {
@@ -175,7 +172,7 @@ final class TimestampPattern {
         julian == 0
             ? LocalDate.of(year(), 1, 1)
             : LocalDate.MIN.with(JulianFields.JULIAN_DAY, julian);
-    LocalDate firstMonday = date.withDayOfYear(4).with(DayOfWeek.MONDAY);
+    LocalDate firstMonday = iso ? date.withDayOfYear(4).with(DayOfWeek.MONDAY) : date;
     int week = number("WW", 0);
     int dayOfYear = week == 0 || iso ? number("DDD", 0) : week * 7 - 6;
     if (iso && week != 0) {
@@ -314,17 +311,21 @@ final class TimestampPattern {
     skipBlanks();
     int start = at;
     int end = delimited ? text.length() : Math.min(text.length(), at + width);
-    Matcher number = INTEGER.matcher(text).region(at, end);
-    if (!number.lookingAt() || (!delimited && number.end() < at + width)) {
+    int firstDigit = at < end && (text.charAt(at) == '-' || text.charAt(at) == '+') ? at + 1 : at;
+    int next = firstDigit;
+    while (next < end && text.charAt(next) >= '0' && text.charAt(next) <= '9') {
+      next++;
+    }
+    if (next == firstDigit || (!delimited && next < at + width)) {
       throw misfit((delimited ? "" : width + " ") + "digits of " + field);
     }
-    at = number.end();
+    at = next;
     length = at - start;
     if (length > MAX_DIGITS) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW, field + " of '" + text + "' is out of range");
     }
-    return Integer.parseInt(number.group());
+    return Integer.parseInt(text, start, at, 10);
   }
 
   /**

@@ -3,15 +3,18 @@ package io.phenixdb.executor.function.datetime;
 import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.DayOfWeek;
 import java.time.LocalDateTime;
+import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,18 @@ public final class TimestampText {
     "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII"
   };
 
+  private static final List<String> MONTHS = names(Month.values());
+  private static final List<String> DAYS = names(DayOfWeek.values());
+  private static final DateTimeFormatter ZONE_NAME =
+      DateTimeFormatter.ofPattern("zzz", Locale.ENGLISH);
+
   private TimestampText() {}
+
+  private static List<String> names(Enum<?>[] constants) {
+    return Arrays.stream(constants)
+        .map(each -> each.name().charAt(0) + each.name().substring(1).toLowerCase(Locale.ROOT))
+        .toList();
+  }
 
   /**
    * A moment in a format.
@@ -134,11 +148,11 @@ public final class TimestampText {
       case "A.M.", "P.M." -> cased(m.getHour() < 12 ? "A.M." : "P.M.", written);
       case "AD", "BC" -> cased(m.getYear() > 0 ? "AD" : "BC", written);
       case "A.D.", "B.C." -> cased(m.getYear() > 0 ? "A.D." : "B.C.", written);
-      case "MONTH" -> name(m.getMonth().getDisplayName(TextStyle.FULL, Locale.ENGLISH), field, 9);
-      case "MON" -> cased(m.getMonth().getDisplayName(TextStyle.SHORT, Locale.ENGLISH), written);
+      case "MONTH" -> name(MONTHS.get(m.getMonth().ordinal()), field, 9);
+      case "MON" -> cased(MONTHS.get(m.getMonth().ordinal()).substring(0, 3), written);
       case "RM" -> name(ROMAN_MONTHS[m.getMonthValue() - 1], field, 4);
-      case "DAY" -> name(m.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH), field, 9);
-      case "DY" -> cased(m.getDayOfWeek().getDisplayName(TextStyle.SHORT, Locale.ENGLISH), written);
+      case "DAY" -> name(DAYS.get(m.getDayOfWeek().ordinal()), field, 9);
+      case "DY" -> cased(DAYS.get(m.getDayOfWeek().ordinal()).substring(0, 3), written);
       case "TZ", "TZH", "TZM", "OF" -> zoneField(m, zone, field);
       default -> digits(number(m, field.name()), width(field.name()), field.padded());
     };
@@ -148,32 +162,34 @@ public final class TimestampText {
     return year > 0 ? year : 1 - year;
   }
 
+  private static int isoYear(LocalDateTime moment) {
+    return yearOfEra(moment.get(IsoFields.WEEK_BASED_YEAR));
+  }
+
   private static long number(LocalDateTime m, String field) {
     int year = yearOfEra(m.getYear());
-    int isoYear = yearOfEra(m.get(IsoFields.WEEK_BASED_YEAR));
-    int week = m.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
-    int weekday = m.getDayOfWeek().getValue();
     return switch (field) {
       case "YYYY" -> year;
       case "YYY" -> year % 1000;
       case "YY" -> year % 100;
       case "Y" -> year % 10;
-      case "IYYY" -> isoYear;
-      case "IYY" -> isoYear % 1000;
-      case "IY" -> isoYear % 100;
-      case "I" -> isoYear % 10;
+      case "IYYY" -> isoYear(m);
+      case "IYY" -> isoYear(m) % 1000;
+      case "IY" -> isoYear(m) % 100;
+      case "I" -> isoYear(m) % 10;
       case "CC" -> (year + 99) / 100 * (m.getYear() > 0 ? 1 : -1);
       case "Q" -> m.get(IsoFields.QUARTER_OF_YEAR);
       case "MM" -> m.getMonthValue();
       case "DD" -> m.getDayOfMonth();
       case "DDD" -> m.getDayOfYear();
-      case "IDDD" -> (week - 1) * 7L + weekday;
-      case "ID" -> weekday;
-      case "D" -> weekday % 7 + 1;
+      case "IDDD" ->
+          (m.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR) - 1) * 7L + m.getDayOfWeek().getValue();
+      case "ID" -> m.getDayOfWeek().getValue();
+      case "D" -> m.getDayOfWeek().getValue() % 7 + 1;
       case "J" -> m.getLong(JulianFields.JULIAN_DAY);
       case "W" -> (m.getDayOfMonth() - 1) / 7 + 1;
       case "WW" -> (m.getDayOfYear() - 1) / 7 + 1;
-      case "IW" -> week;
+      case "IW" -> m.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
       case "HH24" -> m.getHour();
       case "HH", "HH12" -> m.get(ChronoField.CLOCK_HOUR_OF_AMPM);
       case "MI" -> m.getMinute();
@@ -188,11 +204,7 @@ public final class TimestampText {
   private static String zoneField(
       LocalDateTime moment, @Nullable ZoneId zone, TimestampFormat.Field field) {
     if (field.name().equals("TZ")) {
-      String name =
-          zone == null
-              ? ""
-              : ZonedDateTime.of(moment, zone)
-                  .format(DateTimeFormatter.ofPattern("zzz", Locale.ENGLISH));
+      String name = zone == null ? "" : ZonedDateTime.of(moment, zone).format(ZONE_NAME);
       return cased(name.equals("Z") ? "UTC" : name, field.written());
     }
     int minutes =
@@ -208,6 +220,9 @@ public final class TimestampText {
 
   private static String digits(long value, int width, boolean padded) {
     String digits = Long.toString(Math.abs(value));
+    if (value >= 0 && (!padded || digits.length() >= width)) {
+      return digits;
+    }
     String zeros = padded ? "0".repeat(Math.max(0, width - digits.length())) : "";
     return (value < 0 ? "-" : "") + zeros + digits;
   }

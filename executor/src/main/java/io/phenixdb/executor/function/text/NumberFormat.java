@@ -8,8 +8,10 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * A format of numbers as PostgreSQL's to_char and to_number take it: places of digits with 9 and 0,
@@ -38,6 +40,7 @@ final class NumberFormat {
 
   private final String format;
   private final List<Part> parts = new ArrayList<>();
+  private final Set<String> names = new HashSet<>();
   private boolean filled = true;
   private int wholePlaces;
   private int fractionPlaces;
@@ -73,6 +76,7 @@ final class NumberFormat {
         default -> {}
       }
       parts.add(part);
+      names.add(part.name());
     }
   }
 
@@ -84,7 +88,11 @@ final class NumberFormat {
    * The format without the decimal places beyond the significant digits of a floating-point number.
    */
   NumberFormat limited(double value, int significantDigits) {
-    int whole = String.format(Locale.ROOT, "%.0f", Math.abs(value)).length();
+    double size = Math.abs(value);
+    int whole =
+        size < Long.MAX_VALUE
+            ? Long.toString(Math.round(size)).length()
+            : String.format(Locale.ROOT, "%.0f", size).length();
     return has("EEEE") || whole + fractionPlaces <= significantDigits
         ? this
         : new NumberFormat(format, significantDigits - whole);
@@ -118,7 +126,7 @@ final class NumberFormat {
   }
 
   private boolean has(String name) {
-    return parts.stream().anyMatch(part -> part.name().equals(name));
+    return names.contains(name);
   }
 
   /** A finite double as C rounds it for this format: from its binary value, and ties to even. */
