@@ -12,6 +12,7 @@ import io.phenixdb.executor.value.codec.ValueRange;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -151,7 +152,9 @@ public enum MultirangeFunction implements ComputedFunction {
   }
 
   private static Multirange union(List<Multirange> all) {
-    return new Multirange(all.stream().flatMap(each -> each.ranges().stream()).toList());
+    List<ValueRange> ranges = new ArrayList<>();
+    all.forEach(each -> ranges.addAll(each.ranges()));
+    return new Multirange(ranges);
   }
 
   private static boolean contains(Multirange ranges, @Nullable Object value) {

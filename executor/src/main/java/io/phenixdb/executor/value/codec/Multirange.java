@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value of a multirange type. The key has the keys of its ranges, and the tail has the ranges.
@@ -18,19 +19,33 @@ import java.util.stream.Stream;
 public record Multirange(List<ValueRange> ranges) {
   /** Sorts any ranges, and merges those that overlap or touch. */
   public Multirange {
+    ranges = List.copyOf(isCanonical(ranges) ? ranges : merged(ranges));
+  }
+
+  private static boolean isCanonical(List<ValueRange> ranges) {
+    ValueRange previous = null;
+    for (ValueRange range : ranges) {
+      if (range.isEmpty() || (previous != null && previous.upper().compareTo(range.lower()) >= 0)) {
+        return false;
+      }
+      previous = range;
+    }
+    return true;
+  }
+
+  private static List<ValueRange> merged(List<ValueRange> ranges) {
+    List<ValueRange> sorted = new ArrayList<>(ranges);
+    sorted.removeIf(ValueRange::isEmpty);
+    sorted.sort(Comparator.comparing(ValueRange::lower));
     List<ValueRange> merged = new ArrayList<>();
-    for (ValueRange next :
-        ranges.stream()
-            .filter(range -> !range.isEmpty())
-            .sorted(Comparator.comparing(ValueRange::lower))
-            .toList()) {
+    for (ValueRange next : sorted) {
       if (merged.isEmpty() || merged.getLast().upper().compareTo(next.lower()) < 0) {
         merged.add(next);
       } else if (merged.getLast().upper().compareTo(next.upper()) < 0) {
         merged.add(new ValueRange(merged.removeLast().lower(), next.upper()));
       }
     }
-    ranges = List.copyOf(merged);
+    return merged;
   }
 
   /** The type of the ranges of a multirange type. */
@@ -40,20 +55,26 @@ public record Multirange(List<ValueRange> ranges) {
 
   /** The value of the stored form of a multirange or a range. */
   public static Multirange decode(byte[] value, DataType type) {
-    return new Multirange(
-        Objects.requireNonNull(type.extension()).rangeType() == null
-            ? List.of(ValueRange.decode(value))
-            : Arrays.stream(PackedValues.unpack(ExtendedValues.tail(value)))
-                .map(range -> ValueRange.decode((byte[]) Objects.requireNonNull(range)))
-                .toList());
+    if (Objects.requireNonNull(type.extension()).rangeType() == null) {
+      return new Multirange(List.of(ValueRange.decode(value)));
+    }
+    @Nullable Object[] parts = PackedValues.unpack(ExtendedValues.tail(value));
+    ValueRange[] ranges = new ValueRange[parts.length];
+    Arrays.setAll(ranges, i -> ValueRange.decode((byte[]) Objects.requireNonNull(parts[i])));
+    return new Multirange(List.of(ranges));
   }
 
   /** The stored form. */
   public byte[] encode(DataType type) {
-    List<byte[]> parts = ranges.stream().map(range -> range.encode(rangeType(type))).toList();
+    DataType rangeType = rangeType(type);
+    Object[] parts = new Object[ranges.size()];
     ByteWriter key = new ByteWriter(32);
-    parts.forEach(part -> key.putBytes(part, 0, ExtendedValues.keyEnd(part, part.length)));
-    return ExtendedValues.of(key.toByteArray(), PackedValues.pack(parts.toArray()));
+    for (int i = 0; i < parts.length; i++) {
+      byte[] part = ranges.get(i).encode(rangeType);
+      key.putBytes(part, 0, ExtendedValues.keyEnd(part, part.length));
+      parts[i] = part;
+    }
+    return ExtendedValues.of(key.toByteArray(), PackedValues.pack(parts));
   }
 
   public boolean isEmpty() {
@@ -74,12 +95,26 @@ public record Multirange(List<ValueRange> ranges) {
 
   /** The values that are not in the other. */
   public Multirange difference(Multirange other) {
-    return complement().union(other).complement();
+    return intersection(other.complement());
   }
 
   /** The values that are in both. */
   public Multirange intersection(Multirange other) {
-    return difference(other.complement());
+    List<ValueRange> common = new ArrayList<>();
+    int own = 0;
+    int theirs = 0;
+    while (own < ranges.size() && theirs < other.ranges.size()) {
+      ValueRange left = ranges.get(own);
+      ValueRange right = other.ranges.get(theirs);
+      ValueRange.Cut lower =
+          left.lower().compareTo(right.lower()) >= 0 ? left.lower() : right.lower();
+      boolean endsFirst = left.upper().compareTo(right.upper()) <= 0;
+      common.add(ValueRange.between(lower, endsFirst ? left.upper() : right.upper()));
+      own += endsFirst ? 1 : 0;
+      theirs += endsFirst ? 0 : 1;
+    }
+    common.removeIf(ValueRange::isEmpty);
+    return new Multirange(common);
   }
 
   private Multirange complement() {

@@ -112,7 +112,7 @@ public record ValueRange(Cut lower, Cut upper) {
 
   /** Whether it has no value. */
   public boolean isEmpty() {
-    return upper.equals(Cut.LOWEST);
+    return upper.bound == null && !upper.above;
   }
 
   /** Whether its lower bound is one of its values. */
