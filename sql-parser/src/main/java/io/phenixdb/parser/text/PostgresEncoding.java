@@ -1,10 +1,11 @@
 package io.phenixdb.parser.text;
 
 import java.nio.charset.Charset;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's character encodings. Text is stored in UTF8; a client may use most others. */
@@ -53,6 +54,11 @@ public enum PostgresEncoding {
   JOHAB(40, 3, null),
   SHIFT_JIS_2004(41, 2, null);
 
+  /** The constants stand in the order of their numbers. */
+  private static final List<PostgresEncoding> BY_NUMBER = List.of(values());
+
+  private static final Map<String, PostgresEncoding> BY_NAME = byName();
+
   private final int number;
   private final int maxBytes;
   private final @Nullable String charsetName;
@@ -65,18 +71,12 @@ public enum PostgresEncoding {
 
   /** The encoding with a number of PostgreSQL's catalog, or null. */
   public static @Nullable PostgresEncoding numbered(long number) {
-    return first(each -> each.number == number);
+    return number >= 0 && number < BY_NUMBER.size() ? BY_NUMBER.get((int) number) : null;
   }
 
   /** The encoding with a name of PostgreSQL or Java, whose case and signs do not count; or null. */
   public static @Nullable PostgresEncoding named(String name) {
-    String wanted = letters(name);
-    if (wanted.equals("unicode") || wanted.equals("utf8")) {
-      return UTF8;
-    }
-    return first(each ->
-        letters(each.name()).equals(wanted)
-            || (each.charsetName != null && letters(each.charsetName).equals(wanted)));
+    return BY_NAME.get(letters(name));
   }
 
   /** As {@link #named}, but null too if text cannot be converted to and from the encoding. */
@@ -102,11 +102,24 @@ public enum PostgresEncoding {
     return Charset.forName(Objects.requireNonNull(charsetName, name()));
   }
 
-  private static @Nullable PostgresEncoding first(Predicate<PostgresEncoding> test) {
-    return Arrays.stream(values()).filter(test).findFirst().orElse(null);
+  private static Map<String, PostgresEncoding> byName() {
+    Map<String, PostgresEncoding> names = new HashMap<>(Map.of("unicode", UTF8, "utf8", UTF8));
+    for (PostgresEncoding each : values()) {
+      names.putIfAbsent(letters(each.name()), each);
+      if (each.charsetName != null) {
+        names.putIfAbsent(letters(each.charsetName), each);
+      }
+    }
+    return Map.copyOf(names);
   }
 
   private static String letters(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    StringBuilder letters = new StringBuilder(name.length());
+    for (char c : name.toLowerCase(Locale.ROOT).toCharArray()) {
+      if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) {
+        letters.append(c);
+      }
+    }
+    return letters.toString();
   }
 }

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
@@ -22,11 +23,14 @@ public final class Cryptography {
       Map.of(
           "md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384",
           "SHA-384", "sha512", "SHA-512");
+  private static final SecureRandom RANDOM = new SecureRandom();
   private static final int MAX_RANDOM_BYTES = 1_024;
   private static final Pattern BCRYPT_SALT =
       Pattern.compile("\\$(2[aby])\\$(\\d\\d)\\$([./A-Za-z0-9]{22}).*");
   private static final String BCRYPT_DIGITS =
       "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+  private static final String BASE64_DIGITS =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   private static final int SALT_BYTES = 16;
   private static final int MIN_COST = 4;
   static final int DEFAULT_COST = 6;
@@ -72,7 +76,7 @@ public final class Cryptography {
           "GEN_RANDOM_BYTES makes 1 to " + MAX_RANDOM_BYTES + " bytes, not " + count);
     }
     byte[] bytes = new byte[count];
-    new SecureRandom().nextBytes(bytes);
+    RANDOM.nextBytes(bytes);
     return bytes;
   }
 
@@ -90,10 +94,12 @@ public final class Cryptography {
     }
     int cost = cost(wantedCost);
     OptionalLibrary.BOUNCY_CASTLE.require("GEN_SALT");
-    String digits =
-        OpenBSDBCrypt.generate("2a", new byte[0], randomBytes(SALT_BYTES), MIN_COST)
-            .substring(7, 29);
-    return String.format(Locale.ROOT, "$2a$%02d$%s", cost, digits);
+    char[] digits =
+        Base64.getEncoder().withoutPadding().encodeToString(randomBytes(SALT_BYTES)).toCharArray();
+    for (int i = 0; i < digits.length; i++) {
+      digits[i] = BCRYPT_DIGITS.charAt(BASE64_DIGITS.indexOf(digits[i]));
+    }
+    return "$2a$" + cost / 10 + cost % 10 + "$" + new String(digits);
   }
 
   static String crypt(byte[] password, String setting) {

@@ -15,10 +15,14 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Functions that write values as text: ENCODE and DECODE, FORMAT, quotes, CONCAT. */
 public final class EncodingFunctions {
+  private static final Pattern BLANKS = Pattern.compile("\\s");
+  private static final Pattern PLAIN_NAME = Pattern.compile("[a-z_][a-z0-9_]*+");
+
   private EncodingFunctions() {}
 
   /** The computation of a function. */
@@ -91,8 +95,8 @@ public final class EncodingFunctions {
   private static byte[] decode(String text, String format) {
     try {
       return switch (format.toLowerCase(Locale.ROOT)) {
-        case "hex" -> HexFormat.of().parseHex(text.replaceAll("\\s", ""));
-        case "base64" -> Base64.getDecoder().decode(text.replaceAll("\\s", ""));
+        case "hex" -> HexFormat.of().parseHex(BLANKS.matcher(text).replaceAll(""));
+        case "base64" -> Base64.getDecoder().decode(BLANKS.matcher(text).replaceAll(""));
         case "escape" -> BinaryText.unescape(text, true);
         default -> throw unknown(format);
       };
@@ -115,7 +119,7 @@ public final class EncodingFunctions {
       if (b == '\\') {
         out.append("\\\\");
       } else if (b == 0 || b < 0) {
-        out.append(String.format(Locale.ROOT, "\\%03o", b & 0xff));
+        out.append('\\').append(b >> 6 & 3).append(b >> 3 & 7).append(b & 7);
       } else {
         out.append((char) b);
       }
@@ -139,7 +143,7 @@ public final class EncodingFunctions {
 
   /** A name as SQL writes it: between quotes where it needs them. */
   public static String identifier(String text) {
-    boolean plain = text.matches("[a-z_][a-z0-9_]*") && !Keywords.contains(text);
+    boolean plain = PLAIN_NAME.matcher(text).matches() && !Keywords.contains(text);
     return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 }

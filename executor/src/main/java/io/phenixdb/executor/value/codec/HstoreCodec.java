@@ -8,7 +8,6 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,15 +26,31 @@ public final class HstoreCodec implements TypeCodec {
           "\\s*" + TEXT.formatted("=") + "\\s*=>\\s*" + TEXT.formatted(",") + "\\s*(?:,\\s*|$)",
           Pattern.DOTALL);
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
-  private static final Comparator<String> ORDER =
-      Comparator.comparing(
-          name -> name.getBytes(StandardCharsets.UTF_8),
-          Comparator.<byte[]>comparingInt(bytes -> bytes.length)
-              .thenComparing(Arrays::compareUnsigned));
+
+  /** The order of the UTF-8 bytes, shorter first. Texts in ASCII need not be encoded for it. */
+  private static int compare(String one, String other) {
+    if (isAscii(one) && isAscii(other)) {
+      return one.length() != other.length() ? one.length() - other.length() : one.compareTo(other);
+    }
+    byte[] left = one.getBytes(StandardCharsets.UTF_8);
+    byte[] right = other.getBytes(StandardCharsets.UTF_8);
+    return left.length != right.length
+        ? left.length - right.length
+        : Arrays.compareUnsigned(left, right);
+  }
+
+  private static boolean isAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 0x80) {
+        return false;
+      }
+    }
+    return true;
+  }
 
   /** An empty map with the order of the names. */
   public static Map<String, @Nullable String> empty() {
-    return new TreeMap<>(ORDER);
+    return new TreeMap<>(HstoreCodec::compare);
   }
 
   /** The pairs of a value, in order. The caller may change the map. */
