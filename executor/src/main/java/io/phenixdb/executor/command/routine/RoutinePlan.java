@@ -50,8 +50,8 @@ record RoutinePlan(
   private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * Compiles a plan. A command is not kept: a definition carries the ids of objects that are made
-   * once.
+   * Compiles a plan. The only commands that are kept are CALL and DO: a definition carries the ids
+   * of objects that are made once.
    */
   static RoutinePlan of(
       EmbeddedPlan plan,
@@ -102,7 +102,7 @@ record RoutinePlan(
               true,
               null,
               null,
-              false,
+              mayKeep && plan.statement() instanceof Command.RunProcedure,
               now);
     };
   }
