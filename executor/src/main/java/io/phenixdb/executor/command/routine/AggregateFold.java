@@ -1,8 +1,11 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.VariableConflict;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.printer.dump.RoutineText;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.catalog.Catalog;
@@ -13,23 +16,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the transition function of an aggregate over the rows of one group. Used once. */
 final class AggregateFold {
   private final FunctionDefinition function;
+  private final RoutineRunner routines;
   private final Statements statements;
   private final DataType stateType;
   private final List<DataType> types;
   private final List<String> names;
   private final Sql transition;
+  private final List<DataType> argumentTypes;
+
+  /**
+   * The transition as a call that needs no expression around it; null until a row has shown that.
+   */
+  private Expression.@Nullable Call direct;
 
   AggregateFold(
       FunctionDefinition function, DataType stateType, Catalog catalog, Statements statements) {
     this.function = function;
+    this.routines = statements.routines();
     this.statements = statements;
     this.stateType = stateType;
     this.types = function.parameters().stream().map(each -> typeOf(each.type())).toList();
+    this.argumentTypes = Stream.concat(Stream.of(stateType), types.stream()).toList();
     String name =
         RoutineText.name(
             Objects.requireNonNull(function.traits().aggregate()).transition(), catalog);
@@ -56,7 +69,7 @@ final class AggregateFold {
     boolean started = initial != null || !function.strict();
     for (Object row : rows) {
       @Nullable Object[] values = RowCodec.fields((byte[]) Objects.requireNonNull(row));
-      if (function.strict() && Arrays.stream(values).anyMatch(Objects::isNull)) {
+      if (function.strict() && Arrays.asList(values).contains(null)) {
         continue;
       }
       state =
@@ -69,11 +82,28 @@ final class AggregateFold {
   }
 
   private @Nullable Object next(@Nullable Object state, @Nullable Object[] values) {
+    if (direct != null && direct.function() instanceof InterpretedFunction step) {
+      @Nullable Object[] arguments = new @Nullable Object[argumentTypes.size()];
+      arguments[0] = state;
+      System.arraycopy(values, 0, arguments, 1, types.size());
+      ExecutionContext context = statements.context();
+      context.checkCancelled();
+      Object result = routines.call(step, arguments, argumentTypes::get, direct.type());
+      return new Value(direct.type(), result).as(stateType, context);
+    }
     Scope scope = statements.compiled().scope("", VariableConflict.ERROR, Map.of());
     scope.declare("$1", new Value(stateType, state));
     for (int i = 0; i < types.size(); i++) {
       scope.declare(names.get(i + 1), new Value(types.get(i), values[i]));
     }
-    return statements.value(transition, scope).as(stateType, statements.context());
+    Value result = statements.value(transition, scope);
+    // A volatile function may change what its own name means.
+    if (statements.planned(transition, scope) instanceof ScalarExpression planned
+        && planned.plainCall(argumentTypes) instanceof Expression.Call call
+        && call.function() instanceof InterpretedFunction step
+        && !step.definition().isVolatile()) {
+      direct = call;
+    }
+    return result.as(stateType, statements.context());
   }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Confined to the session.
  */
 final class ScalarExpression {
+  private final Expression value;
   private final Evaluator evaluator;
   private final DataType type;
   private final Slot[] slots;
@@ -39,6 +40,7 @@ final class ScalarExpression {
 
   private ScalarExpression(
       Expression value, DataType type, Slot[] slots, DeclaredType[] types, boolean callsRoutine) {
+    this.value = value;
     this.evaluator =
         new ExpressionCompiler(
                 _ -> {
@@ -117,8 +119,8 @@ final class ScalarExpression {
   /**
    * What a value appends to a parameter, which becomes {@link #extended}; null for other values.
    */
-  private @Nullable Expression appended(Expression value) {
-    if (!(value instanceof Expression.Call call) || call.arguments().isEmpty()) {
+  private @Nullable Expression appended(Expression part) {
+    if (!(part instanceof Expression.Call call) || call.arguments().isEmpty()) {
       return null;
     }
     List<Expression> operands = new ArrayList<>(call.arguments());
@@ -145,6 +147,25 @@ final class ScalarExpression {
     }
     operands.set(0, start);
     return new Expression.Call(call.function(), operands, call.type());
+  }
+
+  /**
+   * The call that it consists of, if that gets the variables in order and in these types; else
+   * null.
+   */
+  Expression.@Nullable Call plainCall(List<DataType> variableTypes) {
+    if (!(value instanceof Expression.Call call)
+        || call.arguments().size() != variableTypes.size()) {
+      return null;
+    }
+    for (int i = 0; i < variableTypes.size(); i++) {
+      if (!(call.arguments().get(i) instanceof Expression.Parameter parameter)
+          || parameter.index() != i
+          || !parameter.type().equals(variableTypes.get(i))) {
+        return null;
+      }
+    }
+    return call;
   }
 
   boolean callsRoutine() {

@@ -132,6 +132,10 @@ final class Statements {
     unlink();
   }
 
+  RoutineRunner routines() {
+    return routines;
+  }
+
   /** A context for conversions and temporary rows. */
   ExecutionContext context() {
     return linked().environment.context();
@@ -233,6 +237,11 @@ final class Statements {
         : requireNonNull(
             named(Value.of(ObjectIds.of(function.id())), PostgresType.REGPROCEDURE)
                 .text(context()));
+  }
+
+  /** An expression that has been evaluated before and needs no statement; else null. */
+  @Nullable ScalarExpression planned(Sql expression, Scope scope) {
+    return linked().expression(expression, frame, scope);
   }
 
   /** The value of an expression. */
