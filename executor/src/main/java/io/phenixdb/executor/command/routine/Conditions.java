@@ -3,7 +3,10 @@ package io.phenixdb.executor.command.routine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,36 +36,41 @@ final class Conditions {
           .map(pair -> pair.split("=", 2))
           .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));
 
+  private static final Pattern CODE = Pattern.compile("[0-9A-Z]{5}");
+
+  private static final Map<String, SqlState> STATES_BY_NAME =
+      Arrays.stream(SqlState.values())
+          .collect(Collectors.toUnmodifiableMap(SqlState::name, state -> state));
+
+  /** Errors of these classes make the session act, as a lost race does. */
+  private static final Set<String> ACTING_CLASSES = Set.of("08", "40", "57", "XX");
+
+  private static final Map<String, SqlState> RAISED_BY_CODE =
+      Arrays.stream(SqlState.values())
+          .filter(state -> !ACTING_CLASSES.contains(state.code().substring(0, 2)))
+          .collect(
+              Collectors.toUnmodifiableMap(SqlState::code, state -> state, (first, _) -> first));
+
   private Conditions() {}
 
   /** The SQLSTATE of a name, or the code itself; 42704 for anything else. */
   static String code(String condition) {
-    if (condition.matches("[0-9A-Z]{5}")) {
+    if (CODE.matcher(condition).matches()) {
       return condition;
+    } else if (NAMES.get(condition) instanceof String code) {
+      return code;
+    } else if (STATES_BY_NAME.get(condition.toUpperCase(Locale.ROOT)) instanceof SqlState state) {
+      return state.code();
     }
-    String code = NAMES.get(condition);
-    return code != null
-        ? code
-        : Arrays.stream(SqlState.values())
-            .filter(state -> state.name().equalsIgnoreCase(condition))
-            .map(SqlState::code)
-            .findFirst()
-            .orElseThrow(() ->
-                new DatabaseException(
-                    SqlState.UNDEFINED_OBJECT,
-                    "unrecognized exception condition \"" + condition + "\""));
+    throw new DatabaseException(
+        SqlState.UNDEFINED_OBJECT, "unrecognized exception condition \"" + condition + "\"");
   }
 
   /**
-   * The state of an error that a routine raises. One that makes the session act, as a lost race
-   * does, is not taken over.
+   * The state of an error that a routine raises. One that makes the session act is not taken over.
    */
   static SqlState state(String code) {
-    boolean acts = Stream.of("08", "40", "57", "XX").anyMatch(code::startsWith);
-    return Arrays.stream(SqlState.values())
-        .filter(state -> !acts && state.code().equals(code))
-        .findFirst()
-        .orElse(SqlState.RAISE_EXCEPTION);
+    return RAISED_BY_CODE.getOrDefault(code, SqlState.RAISE_EXCEPTION);
   }
 
   /**

@@ -2,8 +2,11 @@ package io.phenixdb.executor.value.codec;
 
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.parser.datetime.DateOrder;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The setting DateStyle.
@@ -15,6 +18,13 @@ public record DateStyle(Format format, DateOrder order) {
   private static final Pattern SEPARATORS = Pattern.compile("[,\\s]+");
 
   public static final DateStyle DEFAULT = new DateStyle(Format.ISO, DateOrder.MDY);
+
+  /** Each style by the text that a session keeps, which is read for every conversion to text. */
+  private static final Map<String, DateStyle> BY_TEXT =
+      Arrays.stream(Format.values())
+          .flatMap(format ->
+              Arrays.stream(DateOrder.values()).map(order -> new DateStyle(format, order)))
+          .collect(Collectors.toUnmodifiableMap(DateStyle::toString, style -> style));
 
   /** The output formats. */
   public enum Format {
@@ -32,6 +42,9 @@ public record DateStyle(Format format, DateOrder order) {
 
   /** The style after SET with a format, an order or both; 22023 for any other value. */
   public DateStyle with(String value) {
+    if (BY_TEXT.get(value) instanceof DateStyle complete) {
+      return complete;
+    }
     Format newFormat = format;
     DateOrder newOrder = order;
     boolean ordered = false;
