@@ -155,7 +155,9 @@ public final class RoutineRunner implements Routines {
     StringBuilder json = new StringBuilder("[");
     for (Value value : row) {
       json.append(json.length() == 1 ? "" : ",");
-      if (value.text(context) instanceof String text) {
+      if (value.boxed() instanceof Long number && Row.INTEGERS.contains(value.type().kind())) {
+        json.append('"').append(number.longValue()).append('"');
+      } else if (value.text(context) instanceof String text) {
         JsonText.quote(json, text);
       } else {
         json.append("null");

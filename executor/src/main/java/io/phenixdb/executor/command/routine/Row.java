@@ -13,7 +13,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
-  private static final Set<TypeKind> INTEGERS =
+  static final Set<TypeKind> INTEGERS =
       Set.of(TypeKind.TINYINT, TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT);
 
   /** A row of a batch. */
@@ -98,15 +97,17 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
    * @param exactly whether a fraction in place of an integer is an error too, as in PL/pgSQL
    */
   Row fitted(DeclaredType.Row wanted, boolean exactly, ExecutionContext context) {
-    List<DataType> given = type.asValue().types();
-    List<DataType> declared = wanted.asValue().types();
-    if (given.size() != declared.size()
-        || (exactly
-            && IntStream.range(0, width())
-                .anyMatch(i -> isRounded(given.get(i), declared.get(i))))) {
+    boolean fits = width() == wanted.fields().size();
+    for (int i = 0; fits && exactly && i < width(); i++) {
+      fits = !isRounded(type.fields().get(i).type(), wanted.fields().get(i).type());
+    }
+    if (!fits) {
       throw new DatabaseException(
           SqlState.DATATYPE_MISMATCH,
-          "the function returns a row of " + given + " in place of " + declared);
+          "the function returns a row of "
+              + type.asValue().types()
+              + " in place of "
+              + wanted.asValue().types());
     }
     return new Row(wanted, valuesAs(wanted, context));
   }
@@ -118,6 +119,8 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
   }
 
   List<Value> all() {
-    return IntStream.range(0, width()).mapToObj(this::get).toList();
+    Value[] all = new Value[width()];
+    Arrays.setAll(all, this::get);
+    return List.of(all);
   }
 }
