@@ -6,6 +6,8 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.embedding.TextEmbedder;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.TextAnalyzer;
@@ -59,11 +61,7 @@ public final class SearchFunctions {
       case NUMNODE -> TsQueryFunctions::nodeCount;
       case TS_MATCHES -> args -> TsQueryFunctions.matches(args, "");
       case UNTYPED_MATCHES -> args -> TsQueryFunctions.untypedMatches(args, "");
-      case STANDARD_MATCHES ->
-          args ->
-              args.type(1).equals(DataType.TSQUERY)
-                  ? TsQueryFunctions.matches(args, WHOLE_ENGLISH)
-                  : TsQueryFunctions.untypedMatches(args, WHOLE_ENGLISH);
+      case STANDARD_MATCHES -> SearchFunctions::standardMatches;
       case TS_RANK -> args -> TsQueryFunctions.rank(args, false, false);
       case TS_RANK_CD -> args -> TsQueryFunctions.rank(args, false, true);
       case WEIGHTED_RANK -> args -> TsQueryFunctions.rank(args, true, false);
@@ -141,5 +139,17 @@ public final class SearchFunctions {
                             ? args.column(i)
                             : args.column(i).gather(new int[] {row}, 1))
                     .toList()));
+  }
+
+  private static RowFunction standardMatches(Arguments args) {
+    DataType query = args.type(1);
+    if (query.equals(DataType.TSQUERY)) {
+      return TsQueryFunctions.matches(args, WHOLE_ENGLISH);
+    } else if (!query.isCharacter() && !query.equals(DataType.NULL)) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_FUNCTION,
+          "STANDARD_MATCHES takes a text or a TSQUERY as its query, not " + query);
+    }
+    return TsQueryFunctions.untypedMatches(args, WHOLE_ENGLISH);
   }
 }
