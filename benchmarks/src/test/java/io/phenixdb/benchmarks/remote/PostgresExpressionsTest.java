@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +37,23 @@ class PostgresExpressionsTest {
   /** The share of expressions that must give the same value and type, other than NULL. */
   private static final double MIN_EQUAL_SHARE = 0.5;
 
+  /**
+   * Functions that PostgreSQL cannot judge. Drawing them would change all later expressions, and
+   * the known differences cover only those of the default seed.
+   */
+  private static final Set<String> NOT_IN_POSTGRES =
+      Set.of(
+          "DELTA",
+          "RATE",
+          "TIME_DELTA",
+          "NUM_ELEMENTS",
+          "NUM_CHANGES",
+          "NUM_RESETS",
+          "INTERPOLATED_DELTA",
+          "INTERPOLATED_RATE",
+          "DURATION_IN",
+          "INTERPOLATED_DURATION_IN");
+
   private static Predicate<String> knownDifferences() throws IOException {
     try (InputStream in =
         PostgresExpressionsTest.class.getResourceAsStream("/known-expression-differences.txt")) {
@@ -50,7 +68,7 @@ class PostgresExpressionsTest {
 
   private static ExpressionCampaign compare(TestPostgres postgres, long seed, int count)
       throws Exception {
-    ExpressionCampaign campaign = new ExpressionCampaign(seed);
+    ExpressionCampaign campaign = new ExpressionCampaign(seed, NOT_IN_POSTGRES);
     try (postgres;
         DatabaseServer phenix = DatabaseServer.phenixForPostgres()) {
       try (Connection owner = DriverManager.getConnection(postgres.url("postgres"));

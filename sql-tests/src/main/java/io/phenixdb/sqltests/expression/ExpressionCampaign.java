@@ -42,9 +42,9 @@ public final class ExpressionCampaign {
 
   private int equalValues;
 
-  /** A campaign whose expressions follow from a seed. */
-  public ExpressionCampaign(long seed) {
-    this.generator = new ExpressionGenerator(seed);
+  /** A campaign whose expressions follow from a seed, and call none of some functions. */
+  public ExpressionCampaign(long seed, Set<String> omitted) {
+    this.generator = new ExpressionGenerator(seed, omitted);
   }
 
   /**

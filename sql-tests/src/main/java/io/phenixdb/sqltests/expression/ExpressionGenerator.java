@@ -62,13 +62,14 @@ final class ExpressionGenerator {
           "TIMESTAMPDIFF");
 
   private final Random random;
-  private final List<Call> calls = calls();
+  private final List<Call> calls;
 
   /** A function by one of its names. */
   private record Call(String name, Parameters parameters) {}
 
-  ExpressionGenerator(long seed) {
+  ExpressionGenerator(long seed, Set<String> omitted) {
     this.random = new Random(seed);
+    this.calls = calls().stream().filter(call -> !omitted.contains(call.name())).toList();
   }
 
   private static List<Call> calls() {
