@@ -34,7 +34,7 @@ record ColumnCall(Form form, List<String> columns, int rows) {
         .mapToObj(i -> ", " + columns.get(i) + " AS a" + (i + 1))
         .collect(
             Collectors.joining(
-                "", "SELECT n", " FROM generate_series(1, %d, %d) n".formatted(count, step)));
+                "", "SELECT n", " FROM generate_series(1, %s, %s) n".formatted(count, step)));
   }
 
   /** A query for the results. */

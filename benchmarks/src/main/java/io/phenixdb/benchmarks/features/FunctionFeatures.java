@@ -146,7 +146,7 @@ final class FunctionFeatures {
     String timed = call.timed("t" + rows);
     String checked =
         call.results(
-            "(SELECT * FROM t%d WHERE n %% %d = 0 ORDER BY n) t"
+            "(SELECT * FROM t%s WHERE n %% %s = 0 ORDER BY n) t"
                 .formatted(rows, rows / CHECKED_ROWS + 1));
     int repeats =
         call.columns().isEmpty() && !call.form().isOverRows()

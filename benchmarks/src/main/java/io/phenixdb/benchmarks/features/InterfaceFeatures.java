@@ -37,9 +37,9 @@ final class InterfaceFeatures implements AutoCloseable {
   private static final String JSON = "application/json";
   private static final String TABLE =
       """
-      CREATE TABLE t%1$d (id integer PRIMARY KEY, name text, amount numeric(12, 2), seen timestamp);
-      INSERT INTO t%1$d SELECT n, 'Customer ' || n, n * 0.07, TIMESTAMP '2024-01-01' + n * INTERVAL '613 seconds'
-        FROM generate_series(1, %1$d) n
+      CREATE TABLE t%1$s (id integer PRIMARY KEY, name text, amount numeric(12, 2), seen timestamp);
+      INSERT INTO t%1$s SELECT n, 'Customer ' || n, n * 0.07, TIMESTAMP '2024-01-01' + n * INTERVAL '613 seconds'
+        FROM generate_series(1, %1$s) n
       """;
 
   /** A way to run a query, which returns the number of rows that it received. */

@@ -19,7 +19,7 @@ final class ParquetFeatures {
       """
       COPY (SELECT n AS id, (n * 7919 %% 1000)::integer AS shop, 'City ' || n * 31 %% 300 AS city,
         (n * 7919 %% 100000 / 100)::decimal(12, 2) AS amount, n * 37 %% 1000 / 8 AS score, md5(n::text) AS note
-        FROM range(%d) t (n)) TO '%s' (FORMAT parquet)
+        FROM range(%s) t (n)) TO '%s' (FORMAT parquet)
       """;
   private static final List<Map.Entry<String, String>> QUERIES =
       List.of(

@@ -37,7 +37,7 @@ final class Events {
               SELECT n AS id, 'kind' || h %% 20 AS kind, h %% 997 AS tenant, 'c' || h %% 53 AS country,
                 h %% 4001 * 0.25 AS price, 'v' || h %% 1000003 AS visitor
               FROM (SELECT n, n::BIGINT * n %% 1000000007 * 48271 %% 2147483647 AS h
-                    FROM generate_series(%d, %d) AS s (n)) AS hashes) AS fields) AS documents\
+                    FROM generate_series(%s, %s) AS s (n)) AS hashes) AS fields) AS documents\
           """
               .formatted(more, first, Math.min(rows, first + ROWS_AT_ONCE - 1)));
     }

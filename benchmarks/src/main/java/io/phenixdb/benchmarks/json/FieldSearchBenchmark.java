@@ -56,7 +56,7 @@ public final class FieldSearchBenchmark implements Benchmark {
     try (Connection connection = SqlEngines.phenixOnDisk(bench.newDirectory("json")).connect()) {
       SqlEngine.execute(
           connection,
-          "CREATE TABLE event (%s, doc JSONB, e VECTOR(%d))".formatted(Events.COLUMNS, DIMENSION));
+          "CREATE TABLE event (%s, doc JSONB, e VECTOR(%s))".formatted(Events.COLUMNS, DIMENSION));
       String vector =
           IntStream.range(0, DIMENSION)
               .mapToObj(i -> "sin(id * %s)".formatted(frequency(i)))
@@ -84,7 +84,7 @@ public final class FieldSearchBenchmark implements Benchmark {
 
   private static List<Measurement> measure(
       Connection connection, Filter filter, int searches, Random random) throws SQLException {
-    String sql = "SELECT id FROM event WHERE %s ORDER BY e <-> ?::vector(%d) LIMIT 10";
+    String sql = "SELECT id FROM event WHERE %s ORDER BY e <-> ?::vector(%s) LIMIT 10";
     double[][] micros = new double[2][searches];
     try (PreparedStatement plain =
             connection.prepareStatement(sql.formatted(filter.onColumn, DIMENSION));
