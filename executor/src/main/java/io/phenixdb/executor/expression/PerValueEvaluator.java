@@ -67,10 +67,11 @@ public final class PerValueEvaluator implements Evaluator {
     }
   }
 
-  /** A dictionary may have an empty entry for its NULLs, which is no value of a fixed width. */
+  /** A dictionary may have an empty entry for its NULLs, which is no value of these types. */
   private static boolean hasPlaceholder(BytesColumn dictionary, DataType type) {
     return (type.kind() == TypeKind.DECIMAL
             || type.kind() == TypeKind.UUID
+            || type.kind() == TypeKind.JSON
             || type.kind() == TypeKind.EXTENDED)
         && IntStream.range(0, dictionary.size()).anyMatch(entry -> dictionary.length(entry) == 0);
   }
