@@ -1,5 +1,6 @@
 package io.phenixdb.tools.shrink;
 
+import java.lang.classfile.attribute.SourceFileAttribute;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -37,19 +38,22 @@ final class ClassStripper {
    * from them which components of a record may be null.
    */
   static byte[] stripOwn(byte[] classFile) {
-    return strip(FORMAT, classFile);
+    return FORMAT.transformClass(FORMAT.parse(classFile), copyingMethods());
   }
 
-  /** Also removes line numbers, type annotations, and annotations that reflection does not show. */
+  /**
+   * Also removes the name of the source file, line numbers, type annotations, and annotations that
+   * reflection does not show.
+   */
   static byte[] stripLibrary(byte[] classFile) {
-    return strip(
-        FORMAT.withOptions(ClassFile.LineNumbersOption.DROP_LINE_NUMBERS),
-        withUnknownAnnotations(classFile));
+    ClassFile format = FORMAT.withOptions(ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
+    return format.transformClass(
+        format.parse(withUnknownAnnotations(classFile)),
+        ClassTransform.dropping(SourceFileAttribute.class::isInstance).andThen(copyingMethods()));
   }
 
-  private static byte[] strip(ClassFile format, byte[] classFile) {
-    return format.transformClass(
-        format.parse(classFile), ClassTransform.transformingMethods(ClassStripper::copy));
+  private static ClassTransform copyingMethods() {
+    return ClassTransform.transformingMethods(ClassStripper::copy);
   }
 
   /**

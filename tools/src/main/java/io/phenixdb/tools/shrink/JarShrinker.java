@@ -1,5 +1,6 @@
 package io.phenixdb.tools.shrink;
 
+import java.util.zip.Deflater;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,7 @@ public final class JarShrinker {
     Path draft = target.resolveSibling(target.getFileName() + ".new");
     try (ZipOutputStream out =
         new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
+      out.setLevel(Deflater.BEST_COMPRESSION);
       for (Map.Entry<String, byte[]> file : entries.entrySet()) {
         ZipEntry entry = new ZipEntry(file.getKey());
         entry.setTimeLocal(REPRODUCIBLE_TIME);

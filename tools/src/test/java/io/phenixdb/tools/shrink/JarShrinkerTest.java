@@ -106,6 +106,8 @@ class JarShrinkerTest {
       assertTrue(text(jar, "p/Main.class").contains("LineNumberTable"));
       assertFalse(text(jar, "p/Main.class").contains("someLocal"));
       assertFalse(text(jar, "p/Named.class").contains("LineNumberTable"));
+      assertTrue(text(jar, "p/Main.class").contains("Main.java"));
+      assertFalse(text(jar, "p/Named.class").contains("Main.java"));
     }
   }
 
