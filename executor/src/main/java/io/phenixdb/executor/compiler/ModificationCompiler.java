@@ -1,5 +1,6 @@
 package io.phenixdb.executor.compiler;
 
+import io.phenixdb.executor.operator.modify.DeferringInput;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
@@ -64,7 +65,7 @@ final class ModificationCompiler {
 
   private Modification compile(ModifyPlan.OfTable plan) {
     Operator rows = plans.input(plan, ReadColumns.all(plan.input()));
-    ModificationInput input = new ModificationInput(rows, () -> plans.triggeredInput(plan));
+    ModificationInput input = new ModificationInput(rows, () -> plans.triggeredInput(plan), deferring(plan));
     RowEvaluators evaluators = evaluators(plan);
     if (plan.isOfView()) {
       return new InsteadOfModification(plan, input, evaluators);
@@ -88,6 +89,16 @@ final class ModificationCompiler {
           new DeleteModification(delete, input, evaluators, readsOnce(delete.input()));
       case ModifyPlan.Merge merge -> new MergeModification(merge, input, evaluators);
     };
+  }
+
+  private @Nullable DeferringInput deferring(ModifyPlan.OfTable plan) {
+    if (!(plan instanceof ModifyPlan.Update update) || plan.isOfView()) {
+      return null;
+    }
+    int[] kept = KeptColumns.of(update);
+    return kept.length == 0
+        ? null
+        : new DeferringInput(update.table(), kept, () -> plans.inputWithout(update, kept));
   }
 
   private RowEvaluators evaluators(ModifyPlan.OfTable plan) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.compiler;
 
+import java.util.Arrays;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.file.copy.FileScanOperator;
 import io.phenixdb.executor.file.copy.RecordsOperator;
@@ -163,6 +164,13 @@ public final class PlanCompiler implements PlanRunner {
         : null;
   }
 
+  /** The input of an update that does not read some columns of its table, given by ordinals. */
+  Operator inputWithout(ModifyPlan.Update update, int[] ordinals) {
+    ReadColumns read =
+        ReadColumns.sparing(update.input(), Arrays.stream(ordinals).map(each -> 1 + each));
+    return new PlanCompiler(this, update, settings).input(update, read);
+  }
+
   /**
    * A subquery may stand in several places, such as a filter and its bounds, and runs once for all.
    */
@@ -275,13 +283,16 @@ public final class PlanCompiler implements PlanRunner {
           expressions.compile(filter.condition()));
     }
     return switch (plan) {
-      case PhysicalPlan.SegmentScan scan -> scan(scan, scan, read);
-      case PhysicalPlan.IndexScan index -> indexScan(index, read);
+      case PhysicalPlan.SegmentScan scan -> read.ofStored(scan(scan, scan, read), scan);
+      case PhysicalPlan.IndexScan index -> read.ofStored(indexScan(index, read), index);
       case PhysicalPlan.KeyLookup lookup ->
-          new KeyLookupOperator(
-              lookup,
-              expressions.compileAll(lookup.keyValues()),
-              expressions.compileOptional(lookup.filter()));
+          read.ofStored(
+              new KeyLookupOperator(
+                  lookup,
+                  read.stored(lookup.tableColumns(), lookup.filter()),
+                  expressions.compileAll(lookup.keyValues()),
+                  expressions.compileOptional(lookup.filter())),
+              lookup);
       case PhysicalPlan.KeyLookupJoin join ->
           new KeyLookupJoinOperator(
               join,
@@ -512,6 +523,7 @@ public final class PlanCompiler implements PlanRunner {
     return new SegmentScanOperator(
         scan,
         counted,
+        read.stored(scan.tableColumns(), scan.filter()),
         ranges(scan.ranges(), expressions),
         expressions.compileOptional(scan.filter()),
         SampledRuns.of(scan, expressions::compile),

@@ -1,5 +1,8 @@
 package io.phenixdb.executor.compiler;
 
+import io.phenixdb.storage.engine.read.ScanRequest;
+import java.util.stream.IntStream;
+import java.util.Arrays;
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
@@ -35,6 +38,9 @@ final class ReadColumns {
 
   private final List<DocumentAccess> accesses = new ArrayList<>();
 
+  /** Whether tables are not even asked for the other columns. */
+  private boolean sparing;
+
   private ReadColumns() {}
 
   /** Every column of a plan. */
@@ -43,6 +49,31 @@ final class ReadColumns {
     read.columns.set(0, plan.columns().size());
     read.whole.or(read.columns);
     return read;
+  }
+
+  /** All but some columns of a plan, which its scan is not to read either. */
+  static ReadColumns sparing(PhysicalPlan plan, IntStream unread) {
+    ReadColumns read = all(plan);
+    unread.forEach(read.columns::clear);
+    read.whole.and(read.columns);
+    read.sparing = true;
+    return read;
+  }
+
+  /**
+   * What a scan or lookup with a filter asks its table for. The row id costs nothing, and stands in
+   * the place of a column that is spared.
+   */
+  int[] stored(List<Integer> ordinals, @Nullable Expression filter) {
+    BitSet needed = sparing ? and(filter).columns : null;
+    int[] stored = new int[ordinals.size()];
+    Arrays.setAll(stored, i -> needed == null || needed.get(i) ? ordinals.get(i) : ScanRequest.ROW_ID);
+    return stored;
+  }
+
+  /** The rows of a scan or lookup of the {@link #stored} columns, in the types of its plan. */
+  Operator ofStored(Operator rows, PhysicalPlan plan) {
+    return sparing ? of(rows, PlanCompiler.types(plan)) : rows;
   }
 
   Set<Integer> positions() {
@@ -158,6 +189,7 @@ final class ReadColumns {
   /** A copy with other positions. It lacks the columns whose new position is negative. */
   private ReadColumns moved(IntUnaryOperator position) {
     ReadColumns read = new ReadColumns();
+    read.sparing = sparing;
     whole.stream().map(position).filter(column -> column >= 0).forEach(read::add);
     for (DocumentAccess access : accesses) {
       int column = position.applyAsInt(access.column());

@@ -333,12 +333,16 @@ final class Checkpointer {
     agreed.awaitMoves();
   }
 
-  /** The chunks so far are made final by this very call. */
-  private Cut cut() {
+  /** Makes the chunks so far final, and notes the boundaries of the tables that are wanted. */
+  private Cut cut(Predicate<TableStore> wanted) {
     return sequencer.atRecoveryPoint(() -> {
       Map<Long, Long> boundaries = new HashMap<>();
       for (TableStore store : state.tables()) {
-        boundaries.put(store.tableId(), store.alignRowIds());
+        long boundary = store.alignRowIds();
+        if (wanted.test(store)) {
+          store.sharedValues().beginFreeze(boundary);
+          boundaries.put(store.tableId(), boundary);
+        }
       }
       return new Cut(header(log.last()), boundaries);
     });
@@ -364,7 +368,7 @@ final class Checkpointer {
       if (move != null && closing) {
         return; // The next opening finds it in the log.
       }
-      freeze(next.cut(), store -> true, versions.run(true));
+      freeze(next.cut(), versions.run(true));
       try {
         if (move != null) {
           mover.accept(move);
@@ -391,13 +395,13 @@ final class Checkpointer {
       freezeAgreed();
     } else {
       long oldest = versions.run(true);
-      freeze(cut(), wanted, oldest);
+      freeze(cut(wanted), oldest);
     }
   }
 
-  private void freeze(Cut cut, Predicate<TableStore> wanted, long oldest) {
+  private void freeze(Cut cut, long oldest) {
     header = cut.header();
-    unfinishedFreeze = () -> freezeRows(cut, wanted, oldest);
+    unfinishedFreeze = () -> freezeRows(cut, oldest);
     finishFreeze();
     if (!closing) { // These files end with the process.
       state.tables().stream()
@@ -417,7 +421,7 @@ final class Checkpointer {
   }
 
   /** Can be repeated after a failure: tables that are done have no such rows left. */
-  private void freezeRows(Cut cut, Predicate<TableStore> wanted, long oldest) {
+  private void freezeRows(Cut cut, long oldest) {
     JournalFeeder feeder = journal;
     if (feeder != null) {
       // What the next manifest makes superfluous in the log must be in the journal.
@@ -427,7 +431,7 @@ final class Checkpointer {
     for (TableStore store : state.tables()) {
       TableDefinition table = header.catalog().table(store.tableId());
       Long boundary = cut.boundaries().get(store.tableId());
-      if (table != null && boundary != null && wanted.test(store)) {
+      if (table != null && boundary != null) {
         freeze(store, table, boundary, oldest);
       }
     }

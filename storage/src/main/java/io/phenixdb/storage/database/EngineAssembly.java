@@ -113,6 +113,9 @@ final class EngineAssembly {
             opened.catalog(),
             opened.agreed());
     JournalFeeder journal = journal(options, opened, retention);
+    if (journal == null || !journal.feeding()) {
+      transactions.shareValues();
+    }
     if (journal != null) {
       checkpointer.follow(journal);
       transactions.record(journal.recorder());

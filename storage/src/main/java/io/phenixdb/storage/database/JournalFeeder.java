@@ -461,7 +461,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
           || (place.shard() > 0 && !after.sharding().isPartitioned(table.tableId()))) {
         continue;
       }
-      if (effects.commitTimestamp() <= recoveredTimestamp && !RemovedRows.areKept(state, table)) {
+      if (effects.commitTimestamp() <= recoveredTimestamp && !RemovedRows.areKnown(state, table)) {
         changes.appendGap(index, effects.commitTimestamp());
         return;
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.log.effects.EndedRows;
@@ -33,8 +34,14 @@ final class RemovedRows {
 
   private RemovedRows() {}
 
-  /** Whether compaction has left all the rows that a commit removed from a table. */
-  static boolean areKept(DatabaseState state, TableEffects effects) {
+  /**
+   * Whether the changes that a recovered commit made to a table are known. Compaction must have left
+   * the removed rows, and the commit must not share values, as it may while there is no change feed.
+   */
+  static boolean areKnown(DatabaseState state, TableEffects effects) {
+    if (effects.inserted().stream().anyMatch(rows -> OriginColumns.areAmong(rows.columnIds()))) {
+      return false;
+    }
     TableStore store = state.table(effects.tableId());
     return store == null
         || batches(effects.ended())

@@ -160,7 +160,7 @@ final class TableStorages {
             segments().stream()
                 .filter(segment -> segmentIds.contains(segment.id()))
                 .flatMapToLong(
-                    segment -> Arrays.stream(store.segmentRowIds(segment, Long.MAX_VALUE - 1)))
+                    segment -> Arrays.stream(store.standingRowIds(segment)))
                 .forEach(found::add);
             return found;
           });

@@ -121,7 +121,7 @@ final class TierMover {
   }
 
   private static boolean holdsOnly(TableStore store, Segment segment, RowIdSet rowIds) {
-    long[] standing = store.segmentRowIds(segment, Long.MAX_VALUE - 1);
+    long[] standing = store.standingRowIds(segment);
     return standing.length > 0 && Arrays.stream(standing).allMatch(rowIds::accepts);
   }
 

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.delta;
 
+import io.phenixdb.storage.column.batch.LongColumn;
+import java.util.stream.IntStream;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.batch.RowSizes;
@@ -40,6 +42,9 @@ public final class DeltaChunk {
   private volatile @Nullable BlockTombstones ends;
   private volatile int count;
 
+  /** Whether it has {@link OriginColumns}. Written before the first row with one is published. */
+  private boolean hasOrigins;
+
   /** An empty chunk that starts small. */
   public DeltaChunk() {
     this(false);
@@ -65,6 +70,7 @@ public final class DeltaChunk {
       assert source[i].size() == ROWS : source[i].size();
       adopted[i] = GrowingColumn.over(source[i]);
     }
+    chunk.hasOrigins = OriginColumns.areAmong(columnIds);
     chunk.columns = new Columns(columnIds.clone(), adopted);
     chunk.firstBegin = begin;
     chunk.lastBegin = begin;
@@ -90,9 +96,10 @@ public final class DeltaChunk {
     }
   }
 
-  /** The same over rows in a file, which may be fewer. */
+  /** A chunk over rows in a file that all begin at a timestamp. It need not be full. */
   public static DeltaChunk over(long begin, StoredColumns source) {
     DeltaChunk chunk = new DeltaChunk(true);
+    chunk.hasOrigins = OriginColumns.areAmong(source.ids());
     chunk.stored = source;
     chunk.firstBegin = begin;
     chunk.lastBegin = begin;
@@ -127,6 +134,7 @@ public final class DeltaChunk {
       var unused = ends().mark(absent, begin, 0);
     }
     takeBack();
+    hasOrigins |= OriginColumns.areAmong(columnIds);
     if (columns == Columns.NONE) {
       columns = newColumns(columnIds, source);
     }
@@ -363,15 +371,38 @@ public final class DeltaChunk {
   /** The size of each value of a column that the chunk has; their mean if they are in a file. */
   public IntUnaryOperator valueSizes(int columnId, DataType type) {
     StoredColumns file = stored();
-    return file == null
+    return file == null || !file.has(columnId)
         ? RowSizes.valueSizes(column(columnId, type, count))
         : _ -> file.meanBytes(columnId);
   }
 
-  /** Whether some row came with a column; if not, all are older than that. */
+  /** Whether some row came with a column or its origin; if not, all are older than the column. */
   public boolean has(int columnId) {
-    StoredColumns file = stored;
-    return columns.find(columnId) != null || (file != null && file.has(columnId));
+    return stores(columnId) || shares(columnId);
+  }
+
+  /** Whether some row has an origin in place of its value of a column. */
+  public boolean shares(int columnId) {
+    return hasOrigins && columnId >= 0 && stores(OriginColumns.of(columnId));
+  }
+
+  /** The ids of the columns that it {@link #shares}. */
+  public IntStream sharedColumnIds() {
+    int[] ids = columns.ids();
+    return Arrays.stream(ids.length == 0 && stored instanceof StoredColumns file ? file.ids() : ids)
+        .filter(OriginColumns::isOrigin)
+        .map(OriginColumns::valuesOf);
+  }
+
+  /** The origins of a column in all rows. */
+  public LongColumn origins(int columnId) {
+    return (LongColumn) column(OriginColumns.of(columnId), DataType.BIGINT, count);
+  }
+
+  /** Whether some row came with the column or origin column that has an id. */
+  public boolean stores(int columnId) {
+    return columns.find(columnId) != null
+        || (stored instanceof StoredColumns file && file.has(columnId));
   }
 
   /** Bytes held in memory. */

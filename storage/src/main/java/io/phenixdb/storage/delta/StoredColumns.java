@@ -55,13 +55,11 @@ public final class StoredColumns {
 
   /** The columns that a table still has, with their current types. */
   public StoredColumns of(TableDefinition table) {
-    List<ColumnDefinition> kept = table.columns().stream().filter(this::has).toList();
-    int[] keptIds = new int[kept.size()];
+    int[] keptIds = OriginColumns.stored(table, this::has);
     DataType[] keptTypes = new DataType[keptIds.length];
     Encoded[] keptColumns = new Encoded[keptIds.length];
     for (int i = 0; i < keptIds.length; i++) {
-      keptIds[i] = kept.get(i).id();
-      keptTypes[i] = kept.get(i).type();
+      keptTypes[i] = OriginColumns.type(table, keptIds[i]);
       keptColumns[i] = columns[find(keptIds[i])];
     }
     return new StoredColumns(rows, keptIds, keptTypes, keptColumns);
@@ -79,10 +77,6 @@ public final class StoredColumns {
     ByteWriter writer = new ByteWriter(0);
     ColumnCodec.write(column, writer);
     return Encoded.in(MemorySegment.ofArray(writer.toByteArray()).asReadOnly(), 0, writer.size());
-  }
-
-  private boolean has(ColumnDefinition column) {
-    return has(column.id());
   }
 
   /** Number of rows. */

@@ -44,6 +44,16 @@ public final class ColumnVectors implements TableVectors {
   }
 
   private VectorBlock vectors(RowBlock block) {
+    if (!(block instanceof DeltaPage page && page.chunk().shares(columnId))) {
+      return ownVectors(block);
+    }
+    ValueHolders holders = new ValueHolders(store, columnId);
+    return (row, out, offset) ->
+        holders.find(block, row) instanceof TableStore.Place holder
+            && ownVectors(holder.block()).read(holder.offset(), out, offset);
+  }
+
+  private VectorBlock ownVectors(RowBlock block) {
     if (block instanceof PatchedBlock stored
         && !stored.isPatched(columnId)
         && stored.has(columnId)) {

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
@@ -16,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class DeltaPage extends PatchedBlock implements RowPage {
   private final DeltaChunk chunk;
   private final long firstRowId;
+  private final SharedValues shared;
 
-  DeltaPage(DeltaChunk chunk, long firstRowId) {
+  DeltaPage(DeltaChunk chunk, long firstRowId, SharedValues shared) {
+    this.shared = shared;
     this.chunk = chunk;
     this.firstRowId = firstRowId;
   }
@@ -26,13 +29,30 @@ final class DeltaPage extends PatchedBlock implements RowPage {
     return chunk;
   }
 
+  long rowId(int position) {
+    return firstRowId + position;
+  }
+
+  /** Whether some row shares its value of one of these columns. */
+  boolean sharesAny(int[] columnIds) {
+    for (int columnId : columnIds) {
+      if (chunk.shares(columnId)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   @Override
   IntToLongFunction rowIdsByPosition() {
-    return position -> firstRowId + position;
+    return this::rowId;
   }
 
   @Override
   ColumnVector storedValues(int columnId, DataType type, int[] positions, int count) {
+    if (chunk.shares(columnId)) {
+      return shared.values(this, chunk, columnId, type, positions, count);
+    }
     return chunk.has(columnId)
         ? chunk.column(columnId, type, rows()).gather(positions, count)
         : NullColumns.of(type, count);
@@ -79,6 +99,9 @@ final class DeltaPage extends PatchedBlock implements RowPage {
 
   @Override
   public ColumnVector column(int columnId, DataType type, int rows) {
+    if (chunk.shares(columnId)) {
+      return shared.column(this, columnId, type, rows);
+    }
     return isPatched(columnId)
         ? patchedColumn(columnId, type, rows)
         : chunk.column(columnId, type, rows);
@@ -86,7 +109,22 @@ final class DeltaPage extends PatchedBlock implements RowPage {
 
   @Override
   public IntUnaryOperator valueSizes(int columnId, DataType type) {
+    if (chunk.shares(columnId)) {
+      return shared.sizes(this, chunk, columnId, type);
+    }
     return isPatched(columnId) ? patchedSizes(columnId) : chunk.valueSizes(columnId, type);
+  }
+
+  @Override
+  public @Nullable LongColumn origins(int columnId) {
+    return chunk.shares(columnId) ? chunk.origins(columnId) : null;
+  }
+
+  @Override
+  public boolean isKnownNotNull(int columnId, DataType type, int offset) {
+    return chunk.stored() == null
+        && !isPatched(columnId)
+        && !chunk.column(columnId, type, chunk.count()).isNull(offset);
   }
 
   @Override
@@ -101,7 +139,9 @@ final class DeltaPage extends PatchedBlock implements RowPage {
 
   @Override
   public @Nullable ColumnVector residentColumn(int columnId, DataType type) {
-    return isPatched(columnId) ? null : chunk.column(columnId, type, chunk.count());
+    return isPatched(columnId) || chunk.shares(columnId)
+        ? null
+        : chunk.column(columnId, type, chunk.count());
   }
 
   @Override

@@ -95,6 +95,11 @@ public final class IndexColumns {
     return key;
   }
 
+  /** Reads the columns of some rows. */
+  ColumnVector[] read(LocatedRows rows) {
+    return rows.read(selection).columns();
+  }
+
   /** Reads the columns of one row of a block. */
   public ColumnVector[] readRow(RowBlock block, int offset) {
     ColumnVector[] key = new ColumnVector[types.size()];

@@ -38,14 +38,18 @@ public record LocatedRows(long[] rowIds, RowBlock[] blocks, int[] offsets) {
     List<LocatedRows> parts = new ArrayList<>();
     for (int from = 0; from < sizes.length; ) {
       int to = RowSizes.batchEnd(sizes, from);
-      parts.add(
-          new LocatedRows(
-              Arrays.copyOfRange(rowIds, from, to),
-              Arrays.copyOfRange(blocks, from, to),
-              Arrays.copyOfRange(offsets, from, to)));
+      parts.add(range(from, to));
       from = to;
     }
     return parts;
+  }
+
+  /** The rows in {@code [from, to)}. */
+  public LocatedRows range(int from, int to) {
+    return new LocatedRows(
+        Arrays.copyOfRange(rowIds, from, to),
+        Arrays.copyOfRange(blocks, from, to),
+        Arrays.copyOfRange(offsets, from, to));
   }
 
   /** The approximate size in bytes of these columns in each row. */

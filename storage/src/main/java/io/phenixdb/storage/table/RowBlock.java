@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
@@ -32,6 +33,16 @@ public interface RowBlock {
 
   /** The approximate size in bytes of each value of a column that the block has, by position. */
   IntUnaryOperator valueSizes(int columnId, DataType type);
+
+  /** The origins of a column's {@link SharedValues} in all rows; null if no row has one. */
+  default @Nullable LongColumn origins(int columnId) {
+    return null;
+  }
+
+  /** Whether it is known without reading a file that a row stores a value other than NULL. */
+  default boolean isKnownNotNull(int columnId, DataType type, int offset) {
+    return false;
+  }
 
   /** Whether the block has a column; if not, it is older than that. */
   boolean has(int columnId);

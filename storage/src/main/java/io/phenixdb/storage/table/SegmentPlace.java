@@ -123,6 +123,12 @@ final class SegmentPlace {
     }
 
     @Override
+    public boolean isKnownNotNull(int columnId, DataType type, int offset) {
+      return (zone(columnId) instanceof ZoneMap zone && zone.nullCount() == 0)
+          || (residentColumn(columnId, type) instanceof ColumnVector all && !all.isNull(offset));
+    }
+
+    @Override
     public boolean has(int columnId) {
       return segment.has(columnId) || isPatched(columnId);
     }

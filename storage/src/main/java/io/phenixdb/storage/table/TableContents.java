@@ -28,6 +28,13 @@ record TableContents(@Nullable RowPage[] pages, List<SegmentPlace> segments) {
     return rowId > 0 && number < pages.length ? pages[number] : null;
   }
 
+  /** The location of a row, or null if it is not there. */
+  TableStore.@Nullable Place find(long rowId) {
+    return page(rowId) instanceof RowPage page && page.block(rowId) instanceof RowBlock block
+        ? new TableStore.Place(block, page.offset(rowId))
+        : null;
+  }
+
   TableContents withPage(int number, RowPage page) {
     RowPage[] more = Arrays.copyOf(pages, Math.max(pages.length, number + 1));
     more[number] = page;

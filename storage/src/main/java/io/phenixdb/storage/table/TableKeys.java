@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
@@ -348,11 +349,16 @@ public final class TableKeys {
    *
    * @param commitRows the number of rows that their commit adds to the table
    */
-  void add(int[] columnIds, ColumnVector[] columns, long[] rowIds, int first, long commitRows) {
+  void add(InsertedRows rows, ColumnVector[] columns, int first, long commitRows) {
+    long[] rowIds = rows.rowIds();
+    boolean sharesValues = OriginColumns.areAmong(rows.columnIds());
     for (StoredIndex stored : indexes) {
       KeyIndex index = stored.index();
       if (index.isHashed()) {
-        ColumnVector[] key = stored.columns().pick(columnIds, columns, rowIds.length);
+        ColumnVector[] key =
+            sharesValues && Arrays.stream(stored.columns().ids()).anyMatch(rows::shares)
+                ? stored.columns().read(LocatedRows.of(store, rowIds))
+                : stored.columns().pick(rows.columnIds(), columns, rowIds.length);
         index.addAll(key, first, encoder, rowIds, commitRows);
         stored.resized();
       }

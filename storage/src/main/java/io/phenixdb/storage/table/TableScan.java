@@ -381,8 +381,11 @@ public final class TableScan implements BatchCursor {
     if (prefix >= 0 && prefix <= slice.from()) {
       return Batch.of(0);
     }
-    boolean oversized = encodedBytes(unit) > 2L * Batch.TARGET_BYTES;
-    if (!oversized && prefix > 0 && slice.from() == 0 && slice.to() == unit.count()) {
+    // Shared values are copied when they are read, so only those of visible rows are.
+    boolean byRows =
+        encodedBytes(unit) > 2L * Batch.TARGET_BYTES
+            || (unit.block() instanceof DeltaPage page && page.sharesAny(columns.columns().ids()));
+    if (!byRows && prefix > 0 && slice.from() == 0 && slice.to() == unit.count()) {
       return columns.read(unit.block(), prefix, unit::rowIds);
     }
     int[] positions = new int[slice.to() - slice.from()];
@@ -392,7 +395,7 @@ public final class TableScan implements BatchCursor {
     if (count == 0) {
       return Batch.of(0);
     }
-    if (oversized) {
+    if (byRows) {
       rest = inBatches(unit, Arrays.copyOf(positions, count));
       return rest.next();
     }
@@ -407,7 +410,10 @@ public final class TableScan implements BatchCursor {
     return bytes;
   }
 
-  /** Reads a block that an earlier release or a process with a larger heap wrote. */
+  /**
+   * Reads some rows of a block. If an earlier release or a process with a larger heap wrote it, they
+   * may take several batches.
+   */
   private Iterator<Batch> inBatches(ScanUnit unit, int[] positions) {
     RowBlock[] blocks = new RowBlock[positions.length];
     Arrays.fill(blocks, unit.block());

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.column.batch.Batch;
@@ -48,6 +49,7 @@ public final class TableStore {
   private final HotBudget hotBudget;
   private final TableKeys keys;
   private final TableColumns columns = new TableColumns(this);
+  private final SharedValues shared = new SharedValues(this);
   private volatile TableContents contents = TableContents.EMPTY;
   private volatile long lastCommitTimestamp;
   private volatile long restoredTimestamp;
@@ -258,12 +260,7 @@ public final class TableStore {
 
   /** The location of a committed row, or null if it was removed. */
   public @Nullable Place find(long rowId) {
-    RowPage page = contents.page(rowId); // once: the next one may have the row elsewhere
-    if (page == null) {
-      return null;
-    }
-    RowBlock block = page.block(rowId);
-    return block == null ? null : new Place(block, page.offset(rowId));
+    return contents.find(rowId);
   }
 
   /**
@@ -298,6 +295,11 @@ public final class TableStore {
   /** The columns that are being added or were dropped. */
   public TableColumns columns() {
     return columns;
+  }
+
+  /** The large values that row versions share. */
+  public SharedValues sharedValues() {
+    return shared;
   }
 
   /** The timestamp up to which a {@link #purge} reports about this many rows. */
@@ -339,7 +341,7 @@ public final class TableStore {
     boolean keysInMemory = !keys.goToFiles(commitRows);
     List<DeltaChunk> copied = new ArrayList<>(0);
     for (InsertedRows rows : effects.inserted()) {
-      append(timestamp, rows, keysInMemory, commitRows);
+      append(timestamp, shared.shortened(rows), keysInMemory, commitRows);
       if (rows.isStored() && contents.page(rows.rowId(0)) instanceof DeltaPage page) {
         copied.add(page.chunk());
         moveBack(copied);
@@ -407,7 +409,7 @@ public final class TableStore {
         append(timestamp, rows.columnIds(), columns, rowIds, first);
       }
       if (keysInMemory) {
-        keys.add(rows.columnIds(), columns, rowIds, first, commitRows);
+        keys.add(rows, columns, first, commitRows);
       }
     }
     liveRows += rows.count() - first;
@@ -444,7 +446,7 @@ public final class TableStore {
           && TableContents.pageNumber(rowIds[end]) == page) {
         end++;
       }
-      DeltaChunk chunk = chunk(page);
+      DeltaChunk chunk = chunk(page, columnIds);
       int position = DeltaPage.position(rowIds[from]);
       if (end - from > 1 || !chunk.appendInPlace(timestamp, position, columnIds, columns, from)) {
         long before = chunk.memoryBytes();
@@ -456,14 +458,15 @@ public final class TableStore {
   }
 
   private DeltaChunk addChunk(int page, DeltaChunk chunk) {
-    contents = contents.withPage(page, new DeltaPage(chunk, TableContents.firstRowId(page)));
+    contents =
+        contents.withPage(page, new DeltaPage(chunk, TableContents.firstRowId(page), shared));
     return chunk;
   }
 
-  private DeltaChunk chunk(int page) {
+  private DeltaChunk chunk(int page, int[] columnIds) {
     RowPage existing = page < contents.pages().length ? contents.pages()[page] : null;
     if (existing == null) {
-      return addChunk(page, new DeltaChunk(page > 0));
+      return addChunk(page, new DeltaChunk(page > 0 && !OriginColumns.areAmong(columnIds)));
     } else if (existing instanceof DeltaPage delta) {
       return delta.chunk();
     }
@@ -612,7 +615,8 @@ public final class TableStore {
   }
 
   /**
-   * Rows of delta chunks that some snapshot from {@code oldest} on may see, ascending.
+   * Rows of delta chunks that some snapshot from {@code oldest} on may see, or whose values later
+   * rows share, ascending.
    *
    * @param from the smallest id that is wanted
    * @param below larger than all that are wanted
@@ -625,12 +629,13 @@ public final class TableStore {
             .toList();
     long rows = units.stream().mapToLong(ScanUnit::count).sum();
     RowIdList ids = new RowIdList((int) Math.min(rows, most));
+    RowIdSet origins = shared.origins(below);
     for (ScanUnit unit : units) {
       if (ids.size() + unit.count() > most && ids.size() > 0) {
         break;
       }
       for (int row = 0; row < unit.count(); row++) {
-        if (isKept(unit.rowId(row), unit.end(row), oldest)
+        if ((isKept(unit.rowId(row), unit.end(row), oldest) || origins.accepts(unit.rowId(row)))
             && unit.rowId(row) >= from
             && unit.rowId(row) < below) {
           ids.add(unit.rowId(row));
@@ -640,13 +645,26 @@ public final class TableStore {
     return ids.toArray();
   }
 
-  /** The rows of a segment that some snapshot from {@code oldest} on may see, in its order. */
+  /**
+   * The rows of a segment that a rewrite must keep, in its order: those that some snapshot from
+   * {@code oldest} on may see, and those whose values the delta shares.
+   */
   public long[] segmentRowIds(Segment segment, long oldest) {
+    return segmentRowIds(segment, oldest, shared.origins(0));
+  }
+
+  /** The rows of a segment that have not ended, in its order. */
+  public long[] standingRowIds(Segment segment) {
+    return segmentRowIds(segment, Long.MAX_VALUE - 1, new RowIdSet());
+  }
+
+  private long[] segmentRowIds(Segment segment, long oldest, RowIdSet origins) {
     RowIdList ids = new RowIdList();
     for (int block = 0; block < segment.blockCount(); block++) {
       long[] rowIds = segment.rowIds(block);
       for (int row = 0; row < segment.blockRows(block); row++) {
-        if (isKept(rowIds[row], segment.ends().end(block, row), oldest)) {
+        if (isKept(rowIds[row], segment.ends().end(block, row), oldest)
+|| origins.accepts(rowIds[row])) {
           ids.add(rowIds[row]);
         }
       }

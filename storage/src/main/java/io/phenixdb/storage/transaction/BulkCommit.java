@@ -81,6 +81,7 @@ final class BulkCommit implements AutoCloseable {
             table.keys().stream()
                 .map(key -> new IndexColumns(table, key.columns()))
                 .filter(key -> Arrays.stream(key.ids()).noneMatch(early::isLoggedAgain))
+                .filter(key -> Arrays.stream(key.ids()).noneMatch(own::shares))
                 .toList();
         TableStore store =
             Objects.requireNonNullElseGet(

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -58,10 +59,9 @@ record BulkKeyCheck(TableStore store, TableWriteSet own, TableDefinition table, 
     KeyEncoder encoder = new KeyEncoder();
     LongPredicate stands = rowId -> store.standing(rowId) && !own.hasEnded(rowId);
     for (int chunk = 0; chunk < own.chunkCount(); chunk++) {
-      if (own.standingRows(chunk, table) instanceof TableWriteSet.StandingRows rows) {
-        ColumnVector[] values =
-            UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), key.columns());
-        for (int row = 0; row < rows.rows().size(); row++) {
+      if (own.standingValues(chunk, table, UniqueKeys.ordinals(key)) instanceof Batch rows) {
+        ColumnVector[] values = rows.columns();
+        for (int row = 0; row < rows.size(); row++) {
           if (index.index().find(values, row, encoder, stands) != 0) {
             return true;
           }

@@ -13,7 +13,6 @@ import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -399,13 +398,8 @@ final class CommitValidator {
   private static void checkKey(
       TableWriteSet own, TableDefinition table, KeyDefinition key, CommitParty party) {
     for (int i = 0; i < own.chunkCount(); i++) {
-      if (own.standingRows(i, table) instanceof StandingRows rows) {
-        party.requireUnique(
-            table,
-            key,
-            Batch.of(
-                rows.rows().size(),
-                UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), key.columns())));
+      if (own.standingValues(i, table, UniqueKeys.ordinals(key)) instanceof Batch rows) {
+        party.requireUnique(table, key, rows);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -12,7 +13,6 @@ import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -127,18 +127,18 @@ final class EffectsBuilder {
           ? null
           : new InsertedRows(first, count, file, () -> own.standingPositions(chunk));
     }
-    StandingRows standing = own.standingRows(chunk, table);
+    NewVersions standing = own.standingRows(chunk, table);
     if (standing == null) {
       return null;
     }
-    int count = standing.rows().size();
-    long bytes = RowSizes.bytes(TransactionReader.columns(standing.rows()), 0, count);
+    int count = standing.rows();
+    long bytes = standing.storedBytes(0, count) + own.sharedBytes(chunk);
     long first = reserving.reserveRowIds(count, bytes);
     long[] rowIds = new long[count];
     for (int row = 0; row < count; row++) {
       rowIds[row] = first + row;
     }
-    return new InsertedRows(rowIds, table.columnIds(), standing.rows(), true);
+    return new InsertedRows(rowIds, standing.columnIds(), Batch.of(count, standing.columns()), true);
   }
 
   long rowsInserted() {

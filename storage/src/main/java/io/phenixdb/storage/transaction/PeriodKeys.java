@@ -20,7 +20,6 @@ import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.Arrays;
@@ -119,8 +118,8 @@ final class PeriodKeys {
       for (ValidTime.Key key : time.keys()) {
         int[] ordinals = ordinals(table, time, key);
         for (int i = 0; i < own.chunkCount(); i++) {
-          if (own.standingRows(i, table) instanceof StandingRows rows) {
-            lock(transaction, table, key, keyColumns(ordinals), rows.rows().project(ordinals));
+          if (own.standingValues(i, table, ordinals) instanceof Batch rows) {
+            lock(transaction, table, key, keyColumns(ordinals), rows);
           }
         }
       }
@@ -270,13 +269,10 @@ final class PeriodKeys {
               table, new int[] {ordinals[ordinals.length - 2], ordinals[ordinals.length - 1]});
 
       for (int i = 0; i < own.chunkCount(); i++) {
-        StandingRows rows = own.standingRows(i, table);
-        for (int at = 0; rows != null && at < rows.rows().size(); at++) {
+        Batch rows = own.standingValues(i, table, ordinals);
+        for (int at = 0; rows != null && at < rows.size(); at++) {
           int row = at;
-          ColumnVector[] values = new ColumnVector[ordinals.length];
-          for (int c = 0; c < values.length; c++) {
-            values[c] = rows.rows().column(ordinals[c]);
-          }
+          ColumnVector[] values = rows.columns();
           LongPredicate conflicts =
               id ->
                   store.standing(id)

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.column.batch.Batch;
+import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ReplicationChange;
@@ -116,8 +119,13 @@ final class PreparedPieces {
     for (long[] rowIds : own.endedRows()) {
       out.accept(rows(flags, new TableEffects(table.id(), EndedRows.of(rowIds), List.of())));
     }
-    for (InsertedRows added : EffectsBuilder.draft(own, table).inserted()) {
-      out.accept(rows(flags, new TableEffects(table.id(), EndedRows.NONE, List.of(added))));
+    int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
+    for (int chunk = 0; chunk < own.chunkCount(); chunk++) {
+      if (own.standingValues(chunk, table, ordinals) instanceof Batch values) {
+        long[] rowIds = LongStream.rangeClosed(1, values.size()).toArray();
+        InsertedRows added = new InsertedRows(rowIds, table.columnIds(), values);
+        out.accept(rows(flags, new TableEffects(table.id(), EndedRows.NONE, List.of(added))));
+      }
     }
   }
 

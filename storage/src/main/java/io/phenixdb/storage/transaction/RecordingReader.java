@@ -106,6 +106,16 @@ final class RecordingReader implements TableReader {
   }
 
   @Override
+  public boolean sharesValues() {
+    return reader.sharesValues();
+  }
+
+  @Override
+  public Batch peekDeferred(long[] rowIds, int[] columns) {
+    return reader.peekDeferred(rowIds, columns);
+  }
+
+  @Override
   public boolean visible(long rowId) {
     reads.addAll();
     return reader.visible(rowId);

@@ -43,7 +43,7 @@ final class RowChanges {
 
   private long[] insertNew(TableDefinition table, Batch rows) {
     refuseLate(table, rows, null);
-    return append(table, rows, null, false);
+    return append(table, rows, null, false, null);
   }
 
   private void refuseLate(TableDefinition table, Batch rows, long @Nullable [] replaced) {
@@ -68,10 +68,15 @@ final class RowChanges {
    * Appends new rows, or new versions of rows in which only some columns may have changed.
    *
    * @param ofCommitted whether all of them replace committed rows
+   * @param origins the versions whose large values they may share, or null
    */
   private long[] append(
-      TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
-    long[] rowIds = store(table, rows, changed, ofCommitted);
+      TableDefinition table,
+      Batch rows,
+      @Nullable BitSet changed,
+      boolean ofCommitted,
+      long @Nullable [] origins) {
+    long[] rowIds = store(table, rows, changed, ofCommitted, origins);
     List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
     if (!followers.isEmpty()) {
       new StaleSpans(transaction).added(table, followers, rows);
@@ -85,14 +90,22 @@ final class RowChanges {
   }
 
   private long[] store(
-      TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
+      TableDefinition table,
+      Batch rows,
+      @Nullable BitSet changed,
+      boolean ofCommitted,
+      long @Nullable [] origins) {
     transaction.schemaLocks().write(table);
-    ColumnVector[] columns = RowChecks.check(table, rows);
-
+    ColumnVector[] columns = RowChecks.checkValues(table, rows);
+    NewVersions versions =
+        origins == null
+            ? new NewVersions(table.columnIds(), columns, rows.size())
+            : UnchangedValues.share(transaction.reader(table), origins, columns, rows.size());
+    RowChecks.checkSizes(table, versions);
     int position = writes.position();
     TableWriteSet own = writesTo(table);
     int from = own.ordinals();
-    long[] rowIds = own.append(table.columnIds(), columns, rows.size());
+    long[] rowIds = own.append(versions);
     writes.inserted(own, from, ofCommitted ? changed : null);
     try {
       if (changed == null || UniqueKeys.mayChange(table, changed)) {
@@ -113,7 +126,7 @@ final class RowChanges {
    * @param changed the columns whose constraints are to be checked here; null for all
    */
   long[] receive(TableDefinition table, Batch rows, @Nullable BitSet changed) {
-    return store(table, rows, changed, true);
+    return store(table, rows, changed, true, null);
   }
 
   /** Ends row versions that continue in another shard, without history or referential actions. */
@@ -221,7 +234,8 @@ final class RowChanges {
     }
     end(table, rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
     try {
-      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted);
+      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted,
+ system.sharesValues() && !redefined ? rowIds : null);
       if (versions != null && replaced != null) {
         versions.keep(replaced.ended());
       }

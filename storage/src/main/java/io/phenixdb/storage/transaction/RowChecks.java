@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.table.DeferredValues;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -30,6 +31,13 @@ final class RowChecks {
    * @throws DatabaseException 23502, 22000, 22001, 42804, 54000
    */
   static ColumnVector[] check(TableDefinition table, Batch rows) {
+    ColumnVector[] columns = checkValues(table, rows);
+    checkSizes(table, new NewVersions(table.columnIds(), columns, rows.size()));
+    return columns;
+  }
+
+  /** As {@link #check(TableDefinition, Batch)}, without the sizes of the rows. */
+  static ColumnVector[] checkValues(TableDefinition table, Batch rows) {
     if (rows.width() != table.columns().size()) {
       throw new DatabaseException(
           SqlState.DATATYPE_MISMATCH,
@@ -45,9 +53,14 @@ final class RowChecks {
       columns[i] = rows.column(i);
       check(table, table.columns().get(i), columns[i], rows);
     }
-    if (RowSizes.bytes(columns, 0, rows.size()) > MAX_ROW_BYTES) {
-      for (int row = 0; row < rows.size(); row++) {
-        if (RowSizes.bytes(columns, row, row + 1) > MAX_ROW_BYTES) {
+    return columns;
+  }
+
+  /** Raises 54000 for a row that is too large. */
+  static void checkSizes(TableDefinition table, NewVersions rows) {
+    if (rows.bytes(0, rows.rows()) > MAX_ROW_BYTES) {
+      for (int row = 0; row < rows.rows(); row++) {
+        if (rows.bytes(row, row + 1) > MAX_ROW_BYTES) {
           throw new DatabaseException(
               SqlState.PROGRAM_LIMIT_EXCEEDED,
               "a row of table "
@@ -58,7 +71,6 @@ final class RowChecks {
         }
       }
     }
-    return columns;
   }
 
   /** Checks the values of one column. */
@@ -83,7 +95,9 @@ final class RowChecks {
     NotNullCheck.check(table, definition, column, rows);
     if (column instanceof VectorColumn vectors) {
       checkVectors(definition, vectors);
-    } else if (column instanceof BytesColumn bytes && type.precision() != DataType.UNBOUNDED) {
+    } else if (column instanceof BytesColumn bytes
+        && type.precision() != DataType.UNBOUNDED
+        && !DeferredValues.areIn(bytes)) {
       checkLengths(definition, bytes);
     }
   }

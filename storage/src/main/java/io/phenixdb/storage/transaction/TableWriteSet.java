@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import java.util.Arrays;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -60,7 +62,7 @@ final class TableWriteSet {
   private final @Nullable TableDefinition base;
   private final List<StaleTable.Follower> followers;
   private final List<DeltaChunk> chunks = new ArrayList<>();
-  private final List<RowBlock> blocks = new ArrayList<>();
+  private final List<OwnBlock> blocks = new ArrayList<>();
   private List<UncommittedKeys> indexes = List.of();
   private final PendingTombstones ended = new PendingTombstones();
 
@@ -82,57 +84,7 @@ final class TableWriteSet {
   private long heldBytes;
 
   /** The only row so far. It is copied into a chunk when it is read or another row comes. */
-  private @Nullable LoneRow lone;
-
-  private record LoneRow(int[] columnIds, ColumnVector[] columns) {
-    boolean hasColumnsOf(TableDefinition table) {
-      List<ColumnDefinition> wanted = table.columns();
-      boolean same = wanted.size() == columns.length;
-      for (int i = 0; same && i < columns.length; i++) {
-        ColumnDefinition column = wanted.get(i);
-        same = column.id() == columnIds[i] && Objects.equals(column.type(), columns[i].type());
-      }
-      return same;
-    }
-  }
-
-  /** A chunk of own rows as a block. */
-  private record Chunk(DeltaChunk chunk) implements RowBlock {
-    @Override
-    public int rows() {
-      return chunk.count();
-    }
-
-    @Override
-    public ColumnVector column(int columnId, DataType type, int rows) {
-      return chunk.column(columnId, type, rows);
-    }
-
-    @Override
-    public IntUnaryOperator valueSizes(int columnId, DataType type) {
-      return chunk.valueSizes(columnId, type);
-    }
-
-    @Override
-    public boolean isResident(int[] columnIds) {
-      return chunk.stored() == null;
-    }
-
-    @Override
-    public boolean has(int columnId) {
-      return chunk.has(columnId);
-    }
-
-    @Override
-    public ColumnVector residentColumn(int columnId, DataType type) {
-      return chunk.column(columnId, type, chunk.count());
-    }
-
-    @Override
-    public Tier tier() {
-      return Tier.HOT;
-    }
-  }
+  private @Nullable NewVersions lone;
 
   /**
    * Nothing yet.
@@ -190,18 +142,25 @@ final class TableWriteSet {
   }
 
   private void copyLoneRow() {
-    LoneRow row = lone;
+    NewVersions row = lone;
     if (row != null) {
-      addChunk().append(0, 0, row.columnIds(), row.columns(), 0, 1);
+      addChunk(row);
+      appendToLastChunk(row, 0, 0, 1);
       lone = null;
     }
   }
 
-  private DeltaChunk addChunk() {
-    DeltaChunk next = new DeltaChunk(!chunks.isEmpty());
+  private void addChunk(NewVersions first) {
+    DeltaChunk next = new DeltaChunk(!chunks.isEmpty() && first.shared() == null);
     chunks.add(next);
-    blocks.add(new Chunk(next));
-    return next;
+    blocks.add(new OwnBlock(next));
+  }
+
+  private void appendToLastChunk(NewVersions rows, int position, int from, int to) {
+    if (rows.shared() instanceof NewVersions.Shared shared) {
+      blocks.getLast().share(shared.values(), rows.sharedBytes(from, to));
+    }
+    chunks.getLast().append(0, position, rows.columnIds(), rows.columns(), from, to - from);
   }
 
   /** Number of rows ever inserted, in ordinals. */
@@ -264,7 +223,7 @@ final class TableWriteSet {
   }
 
   boolean isOneSmallRow() {
-    return lone != null && chunkBytes <= SMALL_ROW_BYTES;
+    return lone != null && heldBytes <= SMALL_ROW_BYTES;
   }
 
   boolean untouched() {
@@ -272,17 +231,19 @@ final class TableWriteSet {
   }
 
   /**
-   * Appends rows.
+   * Appends rows. The values that they share count towards the size of a chunk, because a reader
+   * may ask for all of them at once.
    *
    * @return their row ids
    */
-  long[] append(int[] columnIds, ColumnVector[] columns, int rows) {
-    long allBytes = RowSizes.bytes(columns, 0, rows);
+  long[] append(NewVersions versions) {
+    int rows = versions.rows();
+    long allBytes = versions.storedBytes(0, rows);
     reserve(allBytes);
     appendedFrom = nextOrdinal;
     if (nextOrdinal == 0 && rows == 1) {
-      lone = new LoneRow(columnIds, columns);
-      chunkBytes = allBytes;
+      lone = versions;
+      chunkBytes = allBytes + versions.sharedBytes(0, 1);
       heldBytes = allBytes;
       standingCount = 1;
       return new long[] {rowId(nextOrdinal++)};
@@ -293,10 +254,10 @@ final class TableWriteSet {
     while (from < rows) {
       int room = DeltaChunk.ROWS - position(nextOrdinal);
       int to = Math.min(rows, from + room);
-      long bytes = RowSizes.bytes(columns, from, to);
+      long bytes = versions.bytes(from, to);
       while (to > from + 1 && chunkBytes + bytes > Batch.TARGET_BYTES) {
         to = from + (to - from) / 2;
-        bytes = RowSizes.bytes(columns, from, to);
+        bytes = versions.bytes(from, to);
       }
       boolean newChunk = position(nextOrdinal) == 0;
       if (!newChunk && chunkBytes + bytes > Batch.TARGET_BYTES) {
@@ -305,14 +266,14 @@ final class TableWriteSet {
         continue;
       }
       if (newChunk) {
-        var unused = addChunk();
+        addChunk(versions);
         chunkBytes = 0;
       }
       DeltaChunk chunk = chunk(nextOrdinal);
       long before = chunk.memoryBytes();
-      chunk.append(0, position(nextOrdinal), columnIds, columns, from, to - from);
+      appendToLastChunk(versions, position(nextOrdinal), from, to);
       long taken = chunk.memoryBytes() - before;
-      account(taken - bytes);
+      account(taken - versions.storedBytes(from, to));
       heldBytes += taken;
       chunkBytes += bytes;
       for (int i = from; i < to; i++) {
@@ -538,7 +499,7 @@ final class TableWriteSet {
 
   /** Reserves a row id for the only row; null unless it has exactly the columns of a definition. */
   @Nullable InsertedRows commitLoneRow(TableDefinition table, TableStore reserving) {
-    LoneRow row = lone;
+    NewVersions row = lone;
     if (row == null || !row.hasColumnsOf(table)) {
       return null;
     }
@@ -574,27 +535,54 @@ final class TableWriteSet {
     return file == null ? null : file.of(table);
   }
 
-  /** The rows of one chunk that stand, with every column of a definition; null when none do. */
-  @Nullable StandingRows standingRows(int chunkNumber, TableDefinition table) {
+  /** The rows of a chunk that stand, as they are stored; null when none do. */
+  @Nullable NewVersions standingRows(int chunkNumber, TableDefinition table) {
     if (lone != null && lone.hasColumnsOf(table)) {
-      return new StandingRows(0, new int[1], Batch.of(1, lone.columns()));
+      return lone;
     }
     DeltaChunk chunk = chunk(chunkNumber * DeltaChunk.ROWS);
+    int[] ids =
+        OriginColumns.stored(
+            table,
+            id -> chunk.stores(id) || !(OriginColumns.isOrigin(id) || chunk.shares(id)));
+    ColumnVector[] columns = new ColumnVector[ids.length];
+    Arrays.setAll(
+        columns, i -> chunk.column(ids[i], OriginColumns.type(table, ids[i]), chunk.count()));
+    return standing(chunkNumber, Batch.of(chunk.count(), columns)) instanceof Batch rows
+        ? new NewVersions(ids, rows.columns(), rows.size())
+        : null;
+  }
+
+  /** The size of the values that the rows of a chunk share with committed rows. */
+  long sharedBytes(int chunkNumber) {
+    return lone == null ? blocks.get(chunkNumber).sharedBytes() : lone.sharedBytes(0, 1);
+  }
+
+  /** Whether some row shares its value of a column with a committed row. */
+  boolean shares(int columnId) {
+    copyLoneRow();
+    return chunks.stream().anyMatch(chunk -> chunk.shares(columnId));
+  }
+
+  /** The values of some columns in the rows of a chunk that stand; null when none do. */
+  @Nullable Batch standingValues(int chunkNumber, TableDefinition table, int[] ordinals) {
+    if (lone != null && lone.shared() == null && lone.hasColumnsOf(table)) {
+      return Batch.of(1, lone.columns()).project(ordinals);
+    }
+    RowBlock block = block(rowId(chunkNumber * DeltaChunk.ROWS));
+    ColumnVector[] columns = new ColumnVector[ordinals.length];
+    for (int i = 0; i < columns.length; i++) {
+      ColumnDefinition column = table.columns().get(ordinals[i]);
+      columns[i] = block.column(column.id(), column.type(), block.rows());
+    }
+    return standing(chunkNumber, Batch.of(block.rows(), columns));
+  }
+
+  private @Nullable Batch standing(int chunkNumber, Batch all) {
     int[] positions = standingPositions(chunkNumber);
     if (positions.length == 0) {
       return null;
     }
-    int width = table.columns().size();
-    ColumnVector[] columns = new ColumnVector[width];
-    for (int i = 0; i < width; i++) {
-      columns[i] =
-          chunk.column(table.columns().get(i).id(), table.columns().get(i).type(), chunk.count());
-    }
-    Batch all = Batch.of(chunk.count(), columns);
-    Batch rows = positions.length == chunk.count() ? all : all.select(positions, positions.length);
-    return new StandingRows(chunkNumber * DeltaChunk.ROWS, positions, rows);
+    return positions.length == all.size() ? all : all.select(positions, positions.length);
   }
-
-  /** Standing rows of a chunk: ordinal = base + position. */
-  record StandingRows(int base, int[] positions, Batch rows) {}
 }

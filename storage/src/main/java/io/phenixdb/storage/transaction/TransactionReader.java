@@ -517,7 +517,27 @@ final class TransactionReader implements TableReader, LongPredicate {
         : readCold(cold, statistics, () -> rows.sizes(selection));
   }
 
-  private LocatedRows locate(long[] rowIds, int count) {
+  @Override
+  public boolean sharesValues() {
+    return store != null && store.sharedValues().areUsed();
+  }
+
+  @Override
+  public Batch peekDeferred(long[] rowIds, int[] columns) {
+    LocatedRows rows = locate(rowIds, rowIds.length);
+    if (store == null || cold(rows.blocks(), rowIds.length) != null) {
+      return TableReader.super.peekDeferred(rowIds, columns);
+    }
+    ColumnVector[] values = new ColumnVector[columns.length];
+    for (int i = 0; i < values.length; i++) {
+      ColumnSelection column = ColumnSelection.of(table, new int[] {columns[i]});
+      values[i] = store.sharedValues().deferIfLarge(rows, column);
+    }
+    return Batch.of(rowIds.length, values);
+  }
+
+  /** Finds the blocks of own and committed rows. */
+  LocatedRows locate(long[] rowIds, int count) {
     transaction.checkActive();
     RowBlock[] blocks = new RowBlock[count];
     int[] offsets = new int[count];

@@ -54,6 +54,7 @@ public final class TransactionSystem {
   private final LongAdder branchReads = new LongAdder();
   private final LongAdder fragmentNanos = new LongAdder();
   private volatile @Nullable AccessRecorder recorder;
+  private volatile boolean sharesValues;
   private volatile @Nullable Coordinator coordinator;
   private volatile @Nullable Coordinator standby;
 
@@ -90,6 +91,18 @@ public final class TransactionSystem {
   /** Has it recorded what transactions read; null to stop. */
   public void record(@Nullable AccessRecorder accesses) {
     recorder = accesses;
+  }
+
+  /**
+   * Lets updates share large values with earlier row versions, unless other nodes read the log. A
+   * database with a change feed must not call it, because the feed takes whole rows from the log.
+   */
+  public void shareValues() {
+    sharesValues = !sequencer().log().isShared();
+  }
+
+  boolean sharesValues() {
+    return sharesValues;
   }
 
   /** Where it is recorded what is read, or null. */

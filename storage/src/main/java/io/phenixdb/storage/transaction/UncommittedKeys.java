@@ -25,7 +25,7 @@ final class UncommittedKeys implements IndexedRows {
   /** Bytes that an entry takes in memory, about. */
   private static final int ENTRY_BYTES = 32;
 
-  private final List<RowBlock> chunks;
+  private final List<? extends RowBlock> chunks;
   private final IndexColumns columns;
   private final KeyIndex index;
   private final KeyEncoder encoder = new KeyEncoder();
@@ -45,7 +45,7 @@ final class UncommittedKeys implements IndexedRows {
    * @param files where keys go that take more than {@code maxBytes}, or null
    */
   UncommittedKeys(
-      List<RowBlock> chunks, IndexColumns columns, @Nullable ScratchFiles files, long maxBytes) {
+      List<? extends RowBlock> chunks, IndexColumns columns, @Nullable ScratchFiles files, long maxBytes) {
     this.chunks = chunks;
     this.columns = columns;
     this.files = files;

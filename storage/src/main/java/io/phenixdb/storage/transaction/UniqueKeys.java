@@ -137,4 +137,11 @@ final class UniqueKeys {
             duplicate)
         : duplicate;
   }
+
+  /** The ordinals of a key's columns. */
+  static int[] ordinals(KeyDefinition key) {
+    int[] ordinals = new int[key.columns().size()];
+    Arrays.setAll(ordinals, key.columns()::get);
+    return ordinals;
+  }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.operator.modify;
 
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.executor.operator.Operator;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -12,12 +14,29 @@ import org.jspecify.annotations.Nullable;
 public final class ModificationInput {
   private final Operator plain;
   private final Supplier<@Nullable Operator> forTriggers;
+  private final @Nullable DeferringInput deferring;
   private volatile @Nullable Operator triggered;
 
-  /** An input; {@code forTriggers} returns null if the plain one serves triggers too. */
-  public ModificationInput(Operator plain, Supplier<@Nullable Operator> forTriggers) {
+  /**
+   * An input.
+   *
+   * @param forTriggers returns null if the plain one serves triggers too
+   * @param deferring null unless it is an update that may keep large values
+   */
+  public ModificationInput(
+      Operator plain,
+      Supplier<@Nullable Operator> forTriggers,
+      @Nullable DeferringInput deferring) {
+    this.deferring = deferring;
     this.plain = plain;
     this.forTriggers = forTriggers;
+  }
+
+  /** The rows for a table without triggers, each of which is written as soon as it is read. */
+  BatchCursor stream(ExecutionContext context) {
+    return deferring != null && deferring.open(context) instanceof BatchCursor rows
+        ? rows
+        : plain.open(context);
   }
 
   Operator rows(boolean hasTriggers) {

@@ -147,7 +147,7 @@ final class ModificationRun implements BatchCursor {
       context.keepToThread(); // Other threads would not know which writes to hide.
       return new RowByRowOperator(rows).open(context);
     } else if (modification.streams && !triggered) {
-      return rows.open(context);
+      return modification.input.stream(context);
     }
     ModifyPlan.OfTable plan = modification.plan();
     MaterializedRows all =

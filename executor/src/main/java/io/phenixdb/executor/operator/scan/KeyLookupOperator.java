@@ -25,13 +25,17 @@ public final class KeyLookupOperator implements Operator {
   private final boolean singleLong;
   private final boolean allTiers;
 
-  /** A lookup; key values are constant, the filter reads the output columns. */
+  /**
+   * A lookup; key values are constant, the filter reads the output columns.
+   *
+   * @param columns the ordinals or pseudo-columns to read; not to be changed
+   */
   public KeyLookupOperator(
-      PhysicalPlan.KeyLookup plan, List<Evaluator> keyValues, @Nullable Evaluator filter) {
+      PhysicalPlan.KeyLookup plan, int[] columns, List<Evaluator> keyValues, @Nullable Evaluator filter) {
     this.plan = plan;
     this.keyValues = keyValues.toArray(Evaluator[]::new);
     this.filter = filter;
-    this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    this.columns = columns;
     this.singleLong =
         plan.key() >= 0
             && keyValues.size() == 1

@@ -62,10 +62,12 @@ public final class SegmentScanOperator implements Operator {
    * A scan; the filter reads the scan's output columns.
    *
    * @param counted the operator in whose statistics the rows are counted
+   * @param columns the ordinals or pseudo-columns to read; not to be changed
    */
   public SegmentScanOperator(
       PhysicalPlan.SegmentScan plan,
       PhysicalPlan counted,
+      int[] columns,
       List<Range> ranges,
       @Nullable Evaluator filter,
       @Nullable SampledRuns sample,
@@ -76,7 +78,7 @@ public final class SegmentScanOperator implements Operator {
     this.counted = counted;
     this.ranges = List.copyOf(ranges);
     this.filter = filter;
-    this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    this.columns = columns;
     this.plain = new ScanRequest(columns, List.of(), plan.tiers());
     this.top = null;
   }

@@ -126,6 +126,19 @@ public interface TableReader {
     return peek(rowIds, rowIds.length, columns, statistics);
   }
 
+  /** Whether updates of the table have shared large values, so that {@link #peekDeferred} pays. */
+  default boolean sharesValues() {
+    return false;
+  }
+
+  /**
+   * As {@link #peek} for columns of byte strings that an update keeps. Large values may be read only
+   * when their bytes are first needed, which must be before the statement ends.
+   */
+  default Batch peekDeferred(long[] rowIds, int[] columns) {
+    return peek(rowIds, rowIds.length, columns, new ScanStatistics());
+  }
+
   /**
    * The approximate size in bytes of each row that {@link #fetch} would return, or null if all are
    * known to fit in a batch.

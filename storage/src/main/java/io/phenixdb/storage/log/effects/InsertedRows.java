@@ -1,5 +1,6 @@
 package io.phenixdb.storage.log.effects;
 
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The row versions that a commit adds to a table. They are in memory, or in a file that is read on
- * each access.
+ * each access. They may have {@link OriginColumns} in place of large
+ * values, which are then read from the table.
  */
 public final class InsertedRows {
   private final long firstRowId;
@@ -169,6 +171,7 @@ public final class InsertedRows {
 
   /** One column, without decoding the others; NULLs if it is not there. */
   public ColumnVector column(int columnId, DataType type) {
+    assert !shares(columnId) : "column " + columnId + " is shared";
     if (file != null) {
       ColumnVector all = file.column(columnId, type);
       return positions == null ? all : all.gather(positions.get(), count);
@@ -184,6 +187,16 @@ public final class InsertedRows {
   /** All columns as an array. */
   public ColumnVector[] columns() {
     return rows().columns();
+  }
+
+  /** Whether some row has an origin in place of its value of a column. */
+  public boolean shares(int columnId) {
+    for (int id : columnIds) {
+      if (id == OriginColumns.of(columnId)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether the columns' arrays stay as they are for ever. */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.log.effects;
 
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -84,8 +85,8 @@ final class RowsCodec {
 
   private static DataType type(TableDefinition table, int id, ByteReader in) {
     for (ColumnDefinition column : table.columns()) {
-      if (column.id() == id) {
-        return column.type();
+      if (column.id() == OriginColumns.valuesOf(id)) {
+        return OriginColumns.isOrigin(id) ? DataType.BIGINT : column.type();
       }
     }
     throw in.corrupt("a value of column " + id + ", which table " + table.name() + " lacks");

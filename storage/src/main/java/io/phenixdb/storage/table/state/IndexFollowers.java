@@ -1,5 +1,8 @@
 package io.phenixdb.storage.table.state;
 
+import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.LocatedRows;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -341,7 +344,7 @@ public final class IndexFollowers {
               : index.replacing(table.id(), effects.ended()));
     }
     for (InsertedRows rows : effects.inserted()) {
-      Batch whole = wholeRows(table, rows);
+      Batch whole = wholeRows(table, rows, followers);
       long[] rowIds = rows.rowIds();
       for (int i = 0; i < followers.size(); i++) {
         RowPredicate.pass(followers.get(i).predicate(), rowIds, whole, receivers.get(i));
@@ -387,9 +390,11 @@ public final class IndexFollowers {
     return followers;
   }
 
-  private static Batch wholeRows(TableDefinition table, InsertedRows rows) {
+  /** The rows with all columns. Shared values that no follower reads are NULL. */
+  private Batch wholeRows(TableDefinition table, InsertedRows rows, List<DerivedIndex> followers) {
     int count = rows.count();
     Batch written = rows.rows();
+    boolean sharesValues = OriginColumns.areAmong(rows.columnIds());
     ColumnVector[] columns = new ColumnVector[table.columns().size()];
     for (int i = 0; i < columns.length; i++) {
       ColumnDefinition definition = table.columns().get(i);
@@ -399,9 +404,23 @@ public final class IndexFollowers {
           column = written.column(j);
         }
       }
+      if (sharesValues && rows.shares(definition.id()) && isRead(table, i, followers)) {
+        column =
+            LocatedRows.of(Objects.requireNonNull(stores.apply(table.id())), rows.rowIds())
+                .read(ColumnSelection.of(table, new int[] {i}))
+                .column(0);
+      }
       columns[i] = column == null ? NullColumns.of(definition.type(), count) : column;
     }
     return Batch.of(count, columns);
+  }
+
+  private static boolean isRead(TableDefinition table, int ordinal, List<DerivedIndex> followers) {
+    return followers.stream()
+        .anyMatch(index ->
+            index.reads(table.id(), ordinal)
+                || (index.predicate() instanceof RowPredicate predicate
+                    && predicate.columns().contains(ordinal)));
   }
 
   /** Whether there is no index, and none is being built. */
