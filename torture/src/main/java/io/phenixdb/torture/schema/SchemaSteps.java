@@ -214,7 +214,7 @@ final class SchemaSteps {
         toText
             ? retype + "TEXT USING " + text
             : retype + model.sql(type) + " USING CAST(" + text + " AS " + model.sql(type) + ")";
-    if (model.versioned || column.partiallyIndexed) {
+    if (model.versioned) {
       database.refuse(sql, "0A000");
       return "refused conversion";
     }
