@@ -83,6 +83,7 @@
     <lincheck.version>3.7</lincheck.version>
     <micrometer.version>1.17.2</micrometer.version>
     <nimbus.version>10.5</nimbus.version>
+    <questdb.version>9.3.4</questdb.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
@@ -239,6 +240,7 @@
       <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId><version>${hsqldb.version}</version></dependency>
       <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId><version>${derby.version}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
+      <dependency><groupId>org.questdb</groupId><artifactId>questdb</artifactId><version>${questdb.version}</version></dependency>
       <dependency>
         <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version>
         <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion></exclusions>

@@ -32,6 +32,7 @@
     <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId></dependency>
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId></dependency>
+    <dependency><groupId>org.questdb</groupId><artifactId>questdb</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>
