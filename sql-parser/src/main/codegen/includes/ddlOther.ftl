@@ -200,14 +200,15 @@ Statement RefreshStatement() :
 {
     final Span s;
     final SqlIdentifier name;
-    final boolean withData;
+    boolean withData = true;
+    SqlNode condition = null;
 }
 {
     <REFRESH> { s = span(); } <MATERIALIZED> <VIEW>
     [ LOOKAHEAD({ wordAhead("CONCURRENTLY") }) SimpleIdentifier() ]
     name = CompoundIdentifier()
-    withData = WithData()
-    { return new RefreshMaterializedView(s.end(this), name, withData); }
+    ( condition = Where() | withData = WithData() )
+    { return new RefreshMaterializedView(s.end(this), name, withData, condition); }
 }
 
 Statement CreateSchemaStatement(Span s) :

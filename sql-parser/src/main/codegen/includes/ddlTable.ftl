@@ -943,6 +943,8 @@ Statement AlterRelationStatement(Span s) :
     |
         LOOKAHEAD(<SET> <TIERING>) action = SetTierAction()
     |
+        action = AddAction()
+    |
         action = RenameAction()
     |
         action = NamedAction()

@@ -59,6 +59,9 @@ SqlNode SqlStmt() :
                 ( <RENAME> | <SET> ( <SCHEMA> | <LPAREN> | <TIERING> ) | <RESET> ))
             statement = AlterRelationStatement(s)
         |
+            LOOKAHEAD(<MATERIALIZED> <VIEW> IfExists() CompoundIdentifier() <ADD>)
+            statement = AlterRelationStatement(s)
+        |
             LOOKAHEAD(AlterSequenceHead())
             statement = AlterSequenceStatement(s)
         |

@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.parser.dml.DeleteStatement;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.Cache;
@@ -514,7 +515,12 @@ public final class CalcitePlanner implements StatementPlanner {
     PlanningContext context = scope.context();
     tables.forEach(
         (name, row) -> scope.addNamed(scope.reading(Trees.withItem(name), name, row.columns())));
-    PlannedStatement planned = ModificationPlanner.plan(statement, scope);
+    // A DELETE from a continuous aggregate is a command.
+    PlannedStatement planned =
+        statement instanceof DeleteStatement ? commands.plan(statement, context, scope) : null;
+    if (planned == null) {
+      planned = ModificationPlanner.plan(statement, scope);
+    }
     if (planned == null) {
       SqlNode command =
           statement instanceof Statement

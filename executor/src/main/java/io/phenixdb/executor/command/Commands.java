@@ -154,7 +154,7 @@ public final class Commands implements CommandRunner {
       case Command.CreateDatabase create -> DatabaseCommands.create(create, context);
       case Command.DropDatabase drop -> DatabaseCommands.drop(drop, context);
       case Command.RefreshView refresh -> definitions.refresh(refresh, context);
-      case Command.RefreshContinuous refresh -> definitions.refresh(refresh, context);
+      case Command.RefreshContinuous refresh -> definitions.refresh(refresh, parameters, context);
       case Command.SetFinalBefore set -> {
         definitions.setFinalBefore(set, context);
         yield Outcome.DONE;

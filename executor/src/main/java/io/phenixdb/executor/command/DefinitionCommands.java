@@ -219,7 +219,7 @@ final class DefinitionCommands {
     if (filling instanceof Command.RefreshContinuous refresh) {
       // Before the sources are locked. The commit marks the view stale if they are written
       // meanwhile.
-      Outcome outcome = refresh(refresh, context);
+      Outcome outcome = refresh(refresh, parameters, context);
       definition.complete();
       return outcome;
     }
@@ -228,8 +228,9 @@ final class DefinitionCommands {
   }
 
   /** The number of rows that were written. */
-  Outcome refresh(Command.RefreshContinuous refresh, CommandContext context) {
-    return Outcome.count(aggregates.run(refresh, context));
+  Outcome refresh(
+      Command.RefreshContinuous refresh, @Nullable Object[] parameters, CommandContext context) {
+    return Outcome.count(aggregates.run(refresh, parameters, context));
   }
 
   void setFinalBefore(Command.SetFinalBefore set, CommandContext context) {

@@ -50,7 +50,7 @@ final class AggregateRows {
         view.name().schema(),
         view.name().name(),
         source == null ? null : source.name().name(),
-        !continuous.additive().isEmpty(),
+        continuous.addsNewRows(),
         error != null ? "failing" : staleness.spans() > 0 ? "behind" : "current",
         staleness.spans(),
         since == null
@@ -62,7 +62,8 @@ final class AggregateRows {
             : null,
         micros == null ? null : Double.valueOf(micros / 1_000.0),
         finalBefore == null ? null : shown(finalBefore, time, execution),
-        error);
+        error,
+ new StatisticsAccess(execution).mayCount(view) ? Long.valueOf(staleness.lateRows()) : null);
   }
 
   /** A time as the session's clocks show it. */

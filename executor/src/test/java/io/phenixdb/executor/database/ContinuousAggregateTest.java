@@ -116,7 +116,7 @@ class ContinuousAggregateTest {
   }
 
   @Test
-  void finalBucketsOutliveTheirRowsAndRefuseLateOnes() {
+  void finalBucketsOutliveTheirRowsAndTakeLateOnes() {
     run(session, "CREATE MATERIALIZED VIEW following REFRESH CONTINUOUS AS " + DAILY);
     run(
         session,
@@ -132,17 +132,15 @@ class ContinuousAggregateTest {
     assertEquals(List.of(1L, 2L), column("SELECT total FROM following ORDER BY day"));
     assertEquals(List.of(1L, 2L), column(TOTALS));
 
-    assertState(
-        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        () -> run(session, "INSERT INTO reading VALUES ('2026-01-14 23:59', 4)"));
+    run(session, "INSERT INTO reading VALUES ('2026-01-01 23:59', 4)");
     run(session, "INSERT INTO reading VALUES ('2026-01-15 00:00', 8)");
-    assertEquals(List.of(1L, 8L, 2L), column(TOTALS));
+    assertEquals(List.of(5L, 8L, 2L), column(TOTALS));
     run(session, "REFRESH MATERIALIZED VIEW daily WITH NO DATA");
     database.close();
     clock.now = Instant.parse("2026-01-02T00:00:00Z");
     open();
     run(session, "REFRESH MATERIALIZED VIEW daily");
-    assertEquals(List.of(1L, 8L, 2L), column(TOTALS), "also where the clock was set back");
+    assertEquals(List.of(5L, 8L, 2L), column(TOTALS), "also where the clock was set back");
   }
 
   @Test
@@ -186,6 +184,7 @@ class ContinuousAggregateTest {
       run(session, "BEGIN");
       run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY);
       run(early, "INSERT INTO reading VALUES ('2026-01-01', 1)");
+      assertEquals(List.of(1L), column(TOTALS));
       run(session, "COMMIT");
       assertState(SqlState.SERIALIZATION_FAILURE, late::commit);
       assertEquals(List.of(1L), column(TOTALS));

@@ -38,69 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention deletes nothing early, empties no aggregate, and leaves no silent gap in a history. */
-class RetentionTest {
-  private static final String DAILY =
-      "SELECT TIME_BUCKET('1 day', at) AS day, COUNT(*) AS n FROM reading GROUP BY 1";
-  private static final String EXPIRE =
-      "ALTER TABLE reading SET TIERING ON (at) (HOT, DELETE AFTER INTERVAL '7' DAY)";
-  private static final String LOAD =
-      "INSERT INTO reading SELECT now() - g * INTERVAL '1' DAY, g FROM generate_series(1, 100) AS s (g)";
-  private static final String LATE = "INSERT INTO reading VALUES (now() - INTERVAL '40' DAY, 0)";
-  private static final String REFRESH = "REFRESH MATERIALIZED VIEW daily";
+class RetentionTest extends AgingDatabase {
   private static final String PAY = "SELECT SUM(pay) FROM staff FOR SYSTEM_TIME ";
-
-  @TempDir Path folder;
-  private final TurnedClock clock = new TurnedClock();
-  private Database database;
-  private Session session;
-
-  @BeforeEach
-  void open() {
-    database =
-        EmbeddedDatabase.open(
-            new DatabaseOptions(
-                new StorageOptions(folder, true, Durability.OFF, 10, 4_096, null, false, clock),
-                256L << 20));
-    session = database.connect("me");
-    run(session, "SET TIME ZONE 'UTC'");
-  }
-
-  @AfterEach
-  void close() {
-    database.close();
-  }
-
-  private void reopen() {
-    close();
-    open();
-  }
-
-  /** Lets time pass, and then the aggregates refresh and the rules run. */
-  private void after(Duration time) {
-    clock.now = clock.now.plus(time);
-    var _ =
-        new BackgroundRefresh(database.engine(), clock)
-            .run(() -> database.connect(AccessControl.NO_USER), () -> false);
-    run(session, "CHECKPOINT");
-    assertEquals(List.of(), database.engine().upkeep().failures());
-  }
-
-  private long number(String sql) {
-    return ((Number) value(session, sql)).longValue();
-  }
-
-  private void assertRefused(String sql) {
-    assertState(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, () -> run(session, sql));
-  }
-
-  private void createReadings(boolean sharded) {
-    if (sharded) {
-      run(session, "ALTER DATABASE ADD SHARDS 2");
-    }
-    run(
-        session,
-        "CREATE TABLE reading (at TIMESTAMPTZ, v INT)" + (sharded ? " DISTRIBUTED BY (v)" : ""));
-  }
 
   @ParameterizedTest
   @CsvSource({
@@ -176,75 +115,12 @@ class RetentionTest {
     assertEquals(4, number("SELECT COUNT(*) FROM reading"));
     assertEquals(100, number("SELECT COUNT(*) FROM daily"));
     assertEquals(100, number("SELECT SUM(n) FROM yearly"));
-    assertRefused(LATE);
-  }
-
-  /** Readings for a week, minutes for a month, hours for a quarter, and days for ever. */
-  private void createLevels() {
-    run(session, EXPIRE);
-    String below = "reading";
-    for (String unit : List.of("minute", "hour", "day")) {
-      run(
-          session,
-          "CREATE MATERIALIZED VIEW by_%s REFRESH CONTINUOUS AS SELECT TIME_BUCKET('1 %1$s', at) AS at, SUM(v) AS v FROM %s GROUP BY 1"
-              .formatted(unit, below));
-      below = "by_" + unit;
-    }
-    run(
-        session,
-        "ALTER MATERIALIZED VIEW by_minute SET TIERING ON (at) (HOT, DELETE AFTER INTERVAL '1' MONTH)");
-    run(
-        session,
-        "ALTER MATERIALIZED VIEW by_hour SET TIERING ON (at) (HOT, COLD AFTER INTERVAL '9' DAY, DELETE AFTER INTERVAL '90' DAY)");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  @Tag("long")
-  void eachLevelKeepsItsOwnSpanOfAYearAndCountsEveryRow(boolean sharded) {
-    createReadings(sharded);
-    createLevels();
-    run(session, "CREATE TABLE sent (at TIMESTAMPTZ, v INT)");
-    String rows = " SELECT now() - g * g * INTERVAL '19' MINUTE, g FROM generate_series(1, 20) g";
-    for (int step = 1; step <= 30; step++) {
-      run(session, "INSERT INTO reading" + rows);
-      run(session, "INSERT INTO sent" + rows);
-      after(Duration.ofDays(step % 3 == 0 ? 31 : 2).plusMinutes(step));
-      if (step % 10 == 5) {
-        reopen();
-      }
-      if (step % 5 < 2) {
-        assertLevel("minute", "28 days", "32 days");
-        assertLevel("hour", "90 days", "92 days");
-        assertLevel("day", "9 years", "9 years");
-        assertEquals(0, number("SELECT COUNT(*) FROM reading WHERE at < now() - INTERVAL '8' DAY"));
-      }
-    }
-    assertRefused(LATE);
-    assertEquals(
-        List.of(List.of("COLD")),
-        Sessions.rows(
-            session, "SELECT DISTINCT tier FROM sys.segments WHERE table_name = 'by_hour'"));
-  }
-
-  /** A view has all buckets of one age with the sums of all rows sent, and none beyond another. */
-  private void assertLevel(String unit, String kept, String gone) {
-    String recent = " WHERE at > now() - INTERVAL '" + kept + "' ORDER BY 1";
-    assertEquals(
-        Sessions.rows(
-            session,
-            "SELECT * FROM (SELECT DATE_TRUNC('"
-                + unit
-                + "', at, 'UTC') AS at, SUM(v)::int FROM sent GROUP BY 1)"
-                + recent),
-        Sessions.rows(session, "SELECT at, v::int FROM by_" + unit + recent));
-    assertEquals(
-        0,
-        number("SELECT COUNT(*) FROM by_" + unit + " WHERE at < now() - INTERVAL '" + gone + "'"));
+    run(session, LATE);
+    assertEquals(101, number("SELECT SUM(n) FROM yearly"));
   }
 
   @Test
-  void aRowIsTakenIfItsBucketHasExpiredAndNoOtherViewNeedsIt() {
+  void aRowDoesNotBringBackABucketThatHasExpired() {
     createReadings(false);
     run(session, LOAD);
     run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY);
@@ -256,7 +132,8 @@ class RetentionTest {
     run(
         session,
         "CREATE MATERIALIZED VIEW yearly REFRESH CONTINUOUS AS SELECT TIME_BUCKET('1 year', day) AS year, SUM(n) AS n FROM daily GROUP BY 1");
-    assertRefused(LATE);
+    run(session, LATE);
+    assertEquals(31, number("SELECT SUM(n) FROM yearly"));
   }
 
   @Test
@@ -275,7 +152,6 @@ class RetentionTest {
     run(session, "REFRESH MATERIALIZED VIEW weekly WITH NO DATA");
     assertTrue(number("SELECT COUNT(*) FROM daily") < 18);
     assertEquals(100, number("SELECT SUM(n) FROM weekly"));
-    assertRefused(LATE);
   }
 
   @Test
@@ -311,7 +187,6 @@ class RetentionTest {
     reopen();
     run(session, "REFRESH MATERIALIZED VIEW daily WITH NO DATA");
     assertEquals(100, number("SELECT COUNT(*) FROM daily"));
-    assertRefused(LATE);
   }
 
   @Test
@@ -334,13 +209,13 @@ class RetentionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void noRowEntersAFinalBucket(boolean sharded) {
+  void noRowEntersAFinalBucketThatCannotCountIt(boolean sharded) {
     createReadings(sharded);
     run(session, "INSERT INTO reading VALUES (now() - INTERVAL '50' DAY, 1), (now(), 2)");
     run(
         session,
         "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS FINAL AFTER INTERVAL '7' DAY AS "
-            + DAILY);
+            + DAILY.replace("COUNT(*)", "COUNT(DISTINCT v)"));
     assertRefused(LOAD);
     assertRefused(LATE);
     assertRefused("UPDATE reading SET at = now() - INTERVAL '8' DAY WHERE v = 2");

@@ -13,7 +13,8 @@ public final class Migrations {
       List.of(
           InferredOwners::assign,
           upgrade -> new DefinitionMigration(upgrade).run(),
-          TextIndexMigration::rebuild);
+          TextIndexMigration::rebuild,
+          LateRowsMigration::run);
 
   private Migrations() {}
 

@@ -1,5 +1,7 @@
 package io.phenixdb.parser.ddl;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.calcite.sql.SqlNode;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -7,7 +9,7 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * {@code REFRESH MATERIALIZED VIEW [CONCURRENTLY] name [WITH NO DATA]}. Readers never wait, so the
+ * {@code REFRESH MATERIALIZED VIEW [CONCURRENTLY] name [WITH NO DATA | WHERE condition]}. Readers never wait, so the
  * word CONCURRENTLY changes nothing.
  */
 public final class RefreshMaterializedView extends Statement {
@@ -18,20 +20,25 @@ public final class RefreshMaterializedView extends Statement {
   /** Whether the view gets the rows that its query has now. */
   public final boolean withData;
 
+  /** Selects the final rows of a continuous aggregate that are recomputed too; null for none. */
+  public final @Nullable SqlNode condition;
+
   /**
    * Creates the node.
    *
    * @param withData false when the view is to be emptied
    */
-  public RefreshMaterializedView(SqlParserPos position, SqlIdentifier name, boolean withData) {
+  public RefreshMaterializedView(SqlParserPos position, SqlIdentifier name, boolean withData, @Nullable SqlNode condition) {
     super(position, "REFRESH MATERIALIZED VIEW");
     this.name = name;
     this.withData = withData;
+    this.condition = condition;
   }
 
   @Override
   protected void write(SqlWriter writer) {
     Texts.clause(writer, title(), name);
     Texts.wordsIf(!withData, writer, "WITH NO DATA");
+    Texts.clause(writer, "WHERE", condition);
   }
 }

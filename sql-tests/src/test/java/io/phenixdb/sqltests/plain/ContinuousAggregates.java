@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.plain;
 
+import java.util.function.Supplier;
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.sqltests.plain.Constant.Place;
 import java.util.ArrayList;
@@ -17,8 +18,12 @@ final class ContinuousAggregates {
   private final Readings readings;
   private final List<String> views = new ArrayList<>();
 
-  private ContinuousAggregates(Trial trial) {
+  /** Whether the buckets become final at once, so that the views have to merge all later rows. */
+  private final boolean isFinal;
+
+  private ContinuousAggregates(Trial trial, boolean isFinal) {
     this.trial = trial;
+    this.isFinal = isFinal;
     this.draw = trial.draw();
     this.times = Timeline.ofMoments(draw);
     this.readings = new Readings(trial, times, true);
@@ -26,12 +31,40 @@ final class ContinuousAggregates {
 
   /** The scenario of continuous aggregates. */
   static void run(Trial trial) {
-    ContinuousAggregates scenario = new ContinuousAggregates(trial);
-    scenario.createOverTable();
-    scenario.createOverTable();
-    scenario.createOverView();
+    ContinuousAggregates scenario = new ContinuousAggregates(trial, false);
+    scenario.createViews();
     for (int i = 0; i < 10; i++) {
-      scenario.step();
+      scenario.step(scenario.readings::change);
+    }
+  }
+
+  /** The scenario of final buckets. In its second half, only PostgreSQL keeps the old rows. */
+  static void backfill(Trial trial) {
+    ContinuousAggregates scenario = new ContinuousAggregates(trial, true);
+    scenario.createViews();
+    for (int i = 0; i < 10; i++) {
+      scenario.step(scenario.readings::insert);
+      if (trial.draw().chance(40)) {
+        if (i < 5) {
+          scenario.correct();
+        } else {
+          trial.command("DELETE FROM reading WHERE t BETWEEN '2000-01-01' AND '2024-06-01'");
+        }
+      }
+    }
+  }
+
+  private void createViews() {
+    createOverTable();
+    createOverTable();
+    createOverView();
+  }
+
+  private void correct() {
+    trial.change("UPDATE reading SET v = v + 1, fine = 3 WHERE id % 3 = " + draw.number(0, 2));
+    for (String view : views) {
+      trial.command("REFRESH MATERIALIZED VIEW " + view + " WHERE true");
+      compare(view);
     }
   }
 
@@ -67,25 +100,25 @@ final class ContinuousAggregates {
     String own = cut.own() + " AS b, count(*) AS n";
     String plain = cut.plain() + " AS b, count(*) AS n";
     for (int i = draw.number(1, 3); i > 0; i--) {
-      Readings.Aggregate aggregate = readings.aggregate();
+      Readings.Aggregate aggregate = isFinal ? readings.additiveAggregate() : readings.aggregate();
       own += ", " + aggregate.own() + " AS a" + i;
       plain += ", " + aggregate.plain() + " AS a" + i;
     }
     String listed = keys.stream().map(key -> ", " + key).collect(Collectors.joining());
     String rows =
-        (draw.chance(85) ? listed : "")
+        (isFinal || draw.chance(85) ? listed : "")
             + " FROM reading r"
             + (keys.contains("d.name")
                 ? draw.of(" LEFT", "") + " JOIN device d ON d.id = r.device"
                 : "")
             + draw.of("", "", " WHERE v <> 7")
             + " GROUP BY ";
-    String having = listed + (draw.chance(15) ? " HAVING count(v) > 1" : "");
+    String having = listed + (!isFinal && draw.chance(15) ? " HAVING count(v) > 1" : "");
     create(own + rows + draw.of("1", "b", cut.own()) + having, plain + rows + "1" + having);
   }
 
   private void createOverView() {
-    if (draw.chance(25)) {
+    if (!isFinal && draw.chance(25)) {
       // Its rows depend on other buckets, so it must be refused or be right.
       Cut cut = cut("t");
       String own = "DISTINCT ON (device) %s AS b, device FROM reading".formatted(cut.own());
@@ -95,13 +128,13 @@ final class ContinuousAggregates {
       }
     }
     Cut cut = cut("b");
-    String rest = " AS b, sum(n) AS n, max(n) AS most FROM " + draw.of(views) + " GROUP BY 1";
+    String rest = " AS b, sum(n) AS n" + (isFinal ? "" : ", max(n) AS most") + " FROM " + draw.of(views) + " GROUP BY 1";
     create(cut.own() + rest, cut.plain() + rest);
   }
 
   private String definition(String name, String select) {
-    return "CREATE MATERIALIZED VIEW %s REFRESH CONTINUOUS%s AS SELECT %s"
-        .formatted(name, draw.chance(80) ? " EVERY INTERVAL '1' DAY" : "", select);
+    return "CREATE MATERIALIZED VIEW %s REFRESH CONTINUOUS%s%s AS SELECT %s"
+        .formatted(name, draw.chance(80) ? " EVERY INTERVAL '1' DAY" : "", isFinal ? " FINAL AFTER INTERVAL '1' DAY" : "", select);
   }
 
   private void create(String own, String plain) {
@@ -110,12 +143,12 @@ final class ContinuousAggregates {
     views.add(name);
   }
 
-  private void step() {
+  private void step(Supplier<String> change) {
     boolean inTransaction = draw.chance(20);
     if (inTransaction) {
       trial.define("BEGIN");
     }
-    draw.times(1, 3, readings::change).forEach(trial::change);
+    draw.times(1, 3, change).forEach(trial::change);
     compare(draw.of(views));
     if (inTransaction) {
       trial.define(draw.of("COMMIT", "ROLLBACK"));

@@ -42,6 +42,7 @@ public class PlainSqlTest {
               scenario("buckets", new TimeBuckets()),
               scenario("gaps", GapQuery::run),
               scenario("aggregates", ContinuousAggregates::run),
+              scenario("backfills", ContinuousAggregates::backfill),
               scenario("series", SeriesAccess::run),
               scenario("summaries", new SeriesAggregates()),
               scenario("counters", new Counters()),

@@ -70,6 +70,16 @@ final class Readings {
     return draw.of(AGGREGATES);
   }
 
+  /** One whose partial results can be merged. */
+  Aggregate additiveAggregate() {
+    return draw.of(AGGREGATES.stream().filter(each -> !each.own().matches(".*(DISTINCT|WITHIN).*")).toList());
+  }
+
+  /** A statement that adds a few rows. */
+  String insert() {
+    return insert(draw.number(1, 5));
+  }
+
   private String insert(int count) {
     return "INSERT INTO reading VALUES "
         + String.join(", ", draw.times(count, count, () -> row(++lastId)));
@@ -113,7 +123,7 @@ final class Readings {
           "INSERT INTO reading VALUES %s ON CONFLICT (id) DO UPDATE SET t = excluded.t"
               .formatted(row(id));
       case 6 -> "UPDATE device SET name = '%s' WHERE id = %s".formatted(draw.of("a", "c"), id % 4);
-      default -> insert(draw.number(1, 5));
+      default -> insert();
     };
   }
 }

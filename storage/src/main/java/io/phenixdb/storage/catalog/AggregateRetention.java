@@ -59,13 +59,6 @@ public final class AggregateRetention {
         .toList();
   }
 
-  /** The rule after whose age a view needs no rows: its own, unless another view reads it. */
-  static TieringDefinition.@Nullable Step lastNeed(TableDefinition view, Catalog catalog) {
-    return view.retention() != null && awaitedBy(view, catalog).size() == 1
-        ? view.retention()
-        : null;
-  }
-
   /** Whether a table is a continuous aggregate with rows that its query may no longer return. */
   public static boolean mayHaveFinalBuckets(TableDefinition view, Catalog catalog) {
     return view.continuous() instanceof ContinuousAggregate continuous

@@ -27,7 +27,7 @@ public interface Catalog {
   String TEMPORARY_SCHEMA_PREFIX = SecuredObject.TEMPORARY_SCHEMA_PREFIX;
 
   /** The {@link #migration} of a database that this release creates. */
-  int LAST_MIGRATION = 3;
+  int LAST_MIGRATION = 4;
 
   /**
    * Grows with every committed change; negative within a transaction that has changed the catalog

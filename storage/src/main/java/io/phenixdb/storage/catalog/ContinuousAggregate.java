@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param everyMicros the pause between refreshes in the background; 0 for the usual one
  * @param finalAfter the age from which on a bucket stays as it is, or null if the view names none
  * @param keepsFinalBuckets whether it may have final buckets from a retention rule that is gone
+ * @param merging null if it cannot add rows to final buckets
  */
 public record ContinuousAggregate(
     long staleTableId,
@@ -25,7 +26,8 @@ public record ContinuousAggregate(
     List<AdditiveColumn> additive,
     long everyMicros,
     @Nullable Age finalAfter,
-    @NotSent boolean keepsFinalBuckets) {
+    @NotSent boolean keepsFinalBuckets,
+    @NotSent @Nullable Merging merging) {
 
   public ContinuousAggregate {
     sources = List.copyOf(sources);
@@ -54,6 +56,14 @@ public record ContinuousAggregate(
    */
   public record AdditiveColumn(@Nullable String part, @Nullable String merge) {}
 
+  /** How the {@link #additive} parts of late rows are computed. */
+  public enum Merging {
+    /** The view reads the table itself. */
+    DIRECT,
+    /** The queries of the views between run over the late rows. Other buckets are recomputed. */
+    THROUGH_VIEW
+  }
+
   /** A length of time. */
   public record Age(long months, long micros) {}
 
@@ -62,20 +72,31 @@ public record ContinuousAggregate(
     return sources.getFirst();
   }
 
+  /** Whether inserted rows are added to buckets that are not final, without recomputing them. */
+  public boolean addsNewRows() {
+    return !additive.isEmpty() && merging != Merging.THROUGH_VIEW;
+  }
+
+  /** The definition with another way to take late rows. */
+  public ContinuousAggregate withMerging(@Nullable Merging other) {
+    return new ContinuousAggregate(
+        staleTableId, bucketColumnId, sources, additive, everyMicros, finalAfter, keepsFinalBuckets, other);
+  }
+
   /** The definition with other sources. */
   public ContinuousAggregate withSources(List<Source> other) {
     return new ContinuousAggregate(
-        staleTableId, bucketColumnId, other, additive, everyMicros, finalAfter, keepsFinalBuckets);
+        staleTableId, bucketColumnId, other, additive, everyMicros, finalAfter, keepsFinalBuckets, merging);
   }
 
   /** The definition with other parts. */
   public ContinuousAggregate withAdditive(List<AdditiveColumn> other) {
     return new ContinuousAggregate(
-        staleTableId, bucketColumnId, sources, other, everyMicros, finalAfter, keepsFinalBuckets);
+        staleTableId, bucketColumnId, sources, other, everyMicros, finalAfter, keepsFinalBuckets, merging);
   }
 
   ContinuousAggregate keepingFinalBuckets() {
     return new ContinuousAggregate(
-        staleTableId, bucketColumnId, sources, additive, everyMicros, finalAfter, true);
+        staleTableId, bucketColumnId, sources, additive, everyMicros, finalAfter, true, merging);
   }
 }

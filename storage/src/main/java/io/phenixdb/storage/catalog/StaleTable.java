@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -44,7 +45,17 @@ public final class StaleTable {
   /** Ordinal of how long the last refresh took, in the state. */
   public static final int REFRESH_MICROS = 7;
 
-  private static final int COLUMNS = 8;
+  /**
+   * Ordinal of the number of late rows: all that were merged in the state, and those of {@link
+   * #LATE_VALUES} elsewhere. Only views that merge late rows have this column and the next two.
+   */
+  public static final int LATE_ROWS = 8;
+
+  /** Ordinal of the time before which stored rows lack parts, in the state; NULL if none does. */
+  public static final int MERGES_FROM = 9;
+
+  /** Ordinal of the {@link LateValues} of a batch of late rows. The columns before are numbers. */
+  public static final int LATE_VALUES = 10;
 
   /** What a row says; it is stored as its ordinal. */
   public enum Kind {
@@ -55,7 +66,9 @@ public final class StaleTable {
     /** The buckets of a span of time have to be recomputed. */
     CHANGED,
     /** All buckets have. */
-    EVERYTHING
+    EVERYTHING,
+    /** Rows have been inserted into the final buckets of a span of time. */
+    LATE
   }
 
   /**
@@ -64,7 +77,9 @@ public final class StaleTable {
    * @param additive whether inserted rows are {@link Kind#ADDED}, or else {@link Kind#CHANGED}
    * @param finalAge as {@link AggregateRetention#finalAge}; it needs the source's rows until then
    * @param hasFinalBuckets as {@link AggregateRetention#mayHaveFinalBuckets}
-   * @param expiry the rule by which older rows do not concern the view, or null
+   * @param expiry the rule by which the view's buckets expire, or null
+   * @param awaited the stale tables of the other views whose buckets must be final before that
+   * @param lateColumnIds of the {@link AggregateInputs#lateColumns}
    */
   public record Follower(
       QualifiedName view,
@@ -73,7 +88,9 @@ public final class StaleTable {
       boolean additive,
       ContinuousAggregate.@Nullable Age finalAge,
       boolean hasFinalBuckets,
-      TieringDefinition.@Nullable Step expiry) {}
+      TieringDefinition.@Nullable Step expiry,
+      List<TableDefinition> awaited,
+      List<Integer> lateColumnIds) {}
 
   private StaleTable() {}
 
@@ -84,9 +101,7 @@ public final class StaleTable {
       return null;
     }
     DataType time = view.columns().get(view.ordinalOf(continuous.bucketColumnId())).type();
-    return new TableDefinition(
-        continuous.staleTableId(),
-        new QualifiedName(view.name().schema(), "$stale_of_" + view.name().name()),
+    List<ColumnDefinition> columns =
         List.of(
             column(KIND, "kind", DataType.INTEGER),
             column(EARLIEST, "earliest", time),
@@ -95,7 +110,14 @@ public final class StaleTable {
             column(NEXT_ROW_ID, "next_row_id", DataType.BIGINT),
             column(REFRESHED_AT, "refreshed_at", DataType.TIMESTAMP_TZ),
             column(REFRESH_ROWS, "refresh_rows", DataType.BIGINT),
-            column(REFRESH_MICROS, "refresh_micros", DataType.BIGINT)),
+            column(REFRESH_MICROS, "refresh_micros", DataType.BIGINT),
+            column(LATE_ROWS, "late_rows", DataType.BIGINT),
+            column(MERGES_FROM, "merges_from", time),
+            column(LATE_VALUES, "late_values", DataType.VARBINARY));
+    return new TableDefinition(
+        continuous.staleTableId(),
+        new QualifiedName(view.name().schema(), "$stale_of_" + view.name().name()),
+        continuous.merging() == null ? columns.subList(0, LATE_ROWS) : columns,
         null,
         List.of(),
         List.of(),
@@ -117,7 +139,7 @@ public final class StaleTable {
         TableDefinition stale = Objects.requireNonNull(of(view));
         // Added rows are recognized by their ids, which ascend within one shard only.
         boolean additive =
-            !continuous.additive().isEmpty()
+            continuous.addsNewRows()
                 && continuous.sources().stream()
                     .noneMatch(source -> catalog.sharding().isPartitioned(source.tableId()));
         for (ContinuousAggregate.Source source : continuous.sources()) {
@@ -131,7 +153,14 @@ public final class StaleTable {
                       additive,
                       AggregateRetention.finalAge(view, catalog),
                       AggregateRetention.mayHaveFinalBuckets(view, catalog),
-                      AggregateRetention.lastNeed(view, catalog)));
+                      view.retention(),
+                      AggregateRetention.awaitedBy(view, catalog).stream()
+                          .filter(other -> other.id() != view.id())
+                          .map(other -> Objects.requireNonNull(of(other)))
+                          .toList(),
+                      AggregateInputs.lateColumns(view, catalog).stream()
+                          .map(ColumnDefinition::id)
+                          .toList()));
         }
       }
     }
@@ -141,22 +170,29 @@ public final class StaleTable {
 
   /** A row of a kind, by ordinal, with NULL in all else. */
   public static @Nullable Long[] row(Kind kind) {
-    @Nullable Long[] row = new Long[COLUMNS];
+    @Nullable Long[] row = new Long[LATE_VALUES];
     row[KIND] = (long) kind.ordinal();
     return row;
   }
 
   /** Some {@link #row}s as a batch of a table. */
   public static Batch batch(TableDefinition stale, List<@Nullable Long[]> rows) {
-    ColumnVector[] columns = new ColumnVector[COLUMNS];
-    for (int i = 0; i < COLUMNS; i++) {
+    return batch(stale, rows, null);
+  }
+
+  /** Some {@link #row}s as a batch of a table, with late values in the first one unless null. */
+  public static Batch batch(
+      TableDefinition stale, List<@Nullable Long[]> rows, byte @Nullable [] lateValues) {
+    ColumnVector[] columns = new ColumnVector[stale.columns().size()];
+    for (int i = 0; i < columns.length; i++) {
       ColumnBuilder column = new ColumnBuilder(stale.columns().get(i).type(), rows.size());
-      for (@Nullable Long[] row : rows) {
-        Long value = row[i];
-        if (value == null) {
-          column.appendNull();
-        } else {
+      for (int row = 0; row < rows.size(); row++) {
+        if (i < LATE_VALUES && rows.get(row)[i] instanceof Long value) {
           column.appendLong(value);
+        } else if (i == LATE_VALUES && row == 0 && lateValues != null) {
+          column.appendBytes(lateValues, 0, lateValues.length);
+        } else {
+          column.appendNull();
         }
       }
       columns[i] = column.build();

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.log.effects.CommitTimestamp;
+import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -50,6 +52,9 @@ final class AgeRules {
   private static final double WAIT_SHARE = 0.1;
 
   private static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
+  /** How long a key keeps a repeated backfill from being counted twice. */
+  private static final Duration RETRY_WINDOW = Duration.ofHours(1);
 
   /** When the rows that are due move. */
   enum Moves {
@@ -124,7 +129,7 @@ final class AgeRules {
       long latest =
           Math.min(latestExpired(table, owner != null), latestNotNeeded(table, transaction));
       RowIdList expired = new RowIdList();
-      long newest = scan(table, transaction, EnumSet.allOf(Tier.class), latest, expired::add);
+      long newest = scan(table, transaction, EnumSet.allOf(Tier.class), latest, unlessRecent(table, expired::add));
       long[] rowIds =
           onlyUnreferenced ? transaction.unreferenced(table, expired.toArray()) : expired.toArray();
       boolean recorded = owner != null && recordGap(owner, newest, latest, transaction);
@@ -146,6 +151,26 @@ final class AgeRules {
       }
       throw e;
     }
+  }
+
+  /**
+   * Passes on the ids of expired rows, except for those that may have just been merged into a final
+   * bucket. A client may send such a row again, and only its key can tell that.
+   */
+  private LongConsumer unlessRecent(TableDefinition table, LongConsumer expired) {
+    if (table.keyCount() == 0
+        || !(state.table(table.id()) instanceof TableStore store)
+        || state.published().catalog().followersOf(table.id()).stream()
+            .allMatch(follower -> follower.lateColumnIds().isEmpty())) {
+      return expired;
+    }
+    Instant since = clock.instant().minus(RETRY_WINDOW);
+    long recent = ChronoUnit.MICROS.between(Instant.EPOCH, since);
+    return rowId -> {
+      if (CommitTimestamp.micros(store.begin(rowId)) < recent) {
+        expired.accept(rowId);
+      }
+    };
   }
 
   /**

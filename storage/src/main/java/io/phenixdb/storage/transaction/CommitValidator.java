@@ -206,7 +206,7 @@ final class CommitValidator {
       if (FollowerRules.concernOthers(writes, latest)) {
         throw conflict("what a continuous aggregate reads");
       }
-      new StaleSpans(transaction).committing(tableId -> contended(tableId, transaction));
+      new StaleSpans(transaction).catchUp(tableId -> contended(tableId, transaction));
     }
     lockRules.check(transaction);
     transaction.rowLocks().validate();

@@ -451,6 +451,12 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     checkActive();
     if (isolation.hasStatementSnapshots()) {
       snapshot.renew();
+      if (writes.hasCatalogChanges()) {
+        new StaleSpans(this)
+            .catchUp(id ->
+                system.state().table(id) instanceof TableStore store
+                    && store.lastCommitTimestamp() > firstSnapshot());
+      }
     }
     roles = system.serverRoles();
   }

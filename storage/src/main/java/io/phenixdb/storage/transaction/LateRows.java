@@ -1,5 +1,9 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.StaleTable;
+import java.util.Objects;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable.Follower;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -23,8 +27,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses rows that belong to a final bucket of a continuous aggregate. The view would never count
- * them, and retention may delete them next. Confined to the transaction's thread.
+ * Finds the rows that enter a final bucket of a continuous aggregate. Retention may delete them
+ * next, so a view that can merge them gets a copy. They are refused if a view cannot. Confined to
+ * the transaction's thread.
  */
 record LateRows(EngineTransaction transaction, TableDefinition table) {
   /**
@@ -33,21 +38,29 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
   private static final long RECENT_MICROS = TimeUnit.HOURS.toMicros(1);
 
   /**
-   * Raises 55000 for a row that enters a final bucket.
+   * Raises 55000 for a row that a view could not count.
    *
    * @param replaced the ids of the rows whose new versions these are; null for inserted rows
+   * @return the positions of the rows that each view is to merge, for those that have any
    */
-  void refuse(List<Follower> followers, Batch rows, long @Nullable [] replaced) {
+  Map<Follower, int[]> find(List<Follower> followers, Batch rows, long @Nullable [] replaced) {
+    Map<Follower, int[]> found = new IdentityHashMap<>(0);
     for (Follower follower : followers) {
       int time =
           follower.hasFinalBuckets() ? table.ordinalOf(follower.source().timeColumnId()) : -1;
       if (time >= 0) {
-        refuse(follower, time, (LongColumn) rows.column(time), replaced);
+        LongColumn times = (LongColumn) rows.column(time);
+        int[] late = late(follower, time, times, replaced);
+        if (late.length > 0) {
+          requireMergeable(follower, times, late, replaced != null);
+          found.put(follower, late);
+        }
       }
     }
+    return found;
   }
 
-  private void refuse(Follower follower, int time, LongColumn times, long @Nullable [] replaced) {
+  private int[] late(Follower follower, int time, LongColumn times, long @Nullable [] replaced) {
     DataType type = table.columns().get(time).type();
     long halfAge = halfAgeMicros(follower);
     int[] old =
@@ -60,22 +73,51 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
       // Otherwise a refresh could make their buckets final before this transaction commits.
       transaction.schemaLocks().shareFinalBuckets(follower.stale().id());
     }
-    if (old.length > 0
-        && Staleness.finalBefore(transaction.scope().rows().reader(follower.stale()))
-            instanceof Long finalBefore) {
-      long expired = expired(follower, type);
-      int[] late =
-          before(times, finalBefore, Arrays.stream(old).filter(row -> times.get(row) >= expired));
-      if (late.length > 0) {
-        throw new DatabaseException(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-            "a row of %s with the time %s belongs to a final bucket of the continuous aggregate %s, which would not count it; load old rows before the view is created, or leave them out"
-                .formatted(
-                    table.name(),
-                    KeyText.of(new ColumnVector[] {times}, late[0]),
-                    follower.view()));
-      }
+    if (old.length == 0) {
+      return old;
     }
+    int[] late = before(times, time(follower.stale(), StaleTable.FINAL_BEFORE), Arrays.stream(old));
+    long expired = late.length == 0 ? Long.MIN_VALUE : expired(follower, type);
+    return Arrays.stream(late).filter(row -> times.get(row) >= expired).toArray();
+  }
+
+  /** A time in the state of a view; the earliest one in place of NULL. */
+  private long time(TableDefinition stale, int ordinal) {
+    return Objects.requireNonNullElse(
+        Staleness.stateValue(transaction.scope().rows().reader(stale), ordinal), Long.MIN_VALUE);
+  }
+
+  private void requireMergeable(Follower follower, LongColumn times, int[] late, boolean moved) {
+    if (moved) {
+      throw refused(follower, times, late[0], "takes only inserted rows there");
+    }
+    if (follower.lateColumnIds().isEmpty()) {
+      throw refused(
+          follower,
+          times,
+          late[0],
+          "cannot add a row to its results; load old rows before the view is created, or leave them out");
+    }
+    long from = time(follower.stale(), StaleTable.MERGES_FROM);
+    int[] early =
+        from == Long.MIN_VALUE
+            ? new int[0]
+            : before(times, from + follower.source().margin(), Arrays.stream(late));
+    if (early.length > 0) {
+      throw refused(
+          follower,
+          times,
+          early[0],
+          "was restored or got a column after that bucket became final; leave such rows out");
+    }
+  }
+
+  private DatabaseException refused(Follower follower, LongColumn times, int row, String reason) {
+    return new DatabaseException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "a row of %s with the time %s belongs to a final bucket of the continuous aggregate %s, which %s"
+            .formatted(
+                table.name(), KeyText.of(new ColumnVector[] {times}, row), follower.view(), reason));
   }
 
   /** At most half of the age at which buckets become final. */
@@ -87,9 +129,14 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
 
   /** The buckets of earlier times have expired, so the view misses no such row. */
   private long expired(Follower follower, DataType type) {
-    return follower.expiry() instanceof TieringDefinition.Step rule
-        ? TieringDefinition.timeAt(rule.before(now()), type, TieringDefinition.LAST_ZONE)
-        : Long.MIN_VALUE;
+    if (!(follower.expiry() instanceof TieringDefinition.Step rule)) {
+      return Long.MIN_VALUE;
+    }
+    return follower.awaited().stream()
+        .mapToLong(stale -> time(stale, StaleTable.FINAL_BEFORE))
+        .reduce(
+            TieringDefinition.timeAt(rule.before(now()), type, TieringDefinition.LAST_ZONE),
+            Math::min);
   }
 
   private long ago(long micros, DataType type) {

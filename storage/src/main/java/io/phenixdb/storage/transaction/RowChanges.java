@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import java.util.Map;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -42,15 +43,19 @@ final class RowChanges {
   }
 
   private long[] insertNew(TableDefinition table, Batch rows) {
-    refuseLate(table, rows, null);
-    return append(table, rows, null, false, null);
+    Map<StaleTable.Follower, int[]> late = findLate(table, rows, null);
+    long[] rowIds = append(table, rows, null, false, null);
+    late.forEach((follower, positions) ->
+        new StaleSpans(transaction).late(table, follower, rows.select(positions, positions.length)));
+    return rowIds;
   }
 
-  private void refuseLate(TableDefinition table, Batch rows, long @Nullable [] replaced) {
+  private Map<StaleTable.Follower, int[]> findLate(
+      TableDefinition table, Batch rows, long @Nullable [] replaced) {
     List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
-    if (!followers.isEmpty()) {
-      new LateRows(transaction, table).refuse(followers, rows, replaced);
-    }
+    return followers.isEmpty()
+        ? Map.of()
+        : new LateRows(transaction, table).find(followers, rows, replaced);
   }
 
   /** Loads versions with their times; returns the ids of those that are current. */
@@ -223,7 +228,7 @@ final class RowChanges {
         .rowLocks()
         .lockForWrite(
             table, rowIds, rows.size(), !redefined && ChangedKeys.removesKeys(table, changed));
-    refuseLate(table, rows, rowIds);
+    var _ = findLate(table, rows, rowIds); // It refuses all that it finds.
     RowVersions versions = table.versioning() == null ? null : new RowVersions(transaction, table);
     RowVersions.Replacement replaced =
         versions == null ? null : versions.replace(rowIds, rows, changed);

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Follower;
@@ -43,12 +45,12 @@ final class StaleSpans {
   }
 
   /**
-   * Transactions that committed since the snapshot did not see the views that this transaction
-   * creates. Called while other commits are excluded.
+   * Transactions that committed since the first snapshot did not see the views that this one
+   * creates. Called when its snapshot has moved, and at its commit while others are excluded.
    *
    * @param written tells the ids of the tables that they have written
    */
-  void committing(LongPredicate written) {
+  void catchUp(LongPredicate written) {
     WriteSet writes = transaction.writeSet();
     for (TableDefinition view : writes.catalog().continuousAggregates()) {
       ContinuousAggregate continuous = view.continuous();
@@ -80,6 +82,18 @@ final class StaleSpans {
         everything(follower.stale());
       }
     }
+  }
+
+  /** Rows have been inserted into final buckets of a view, which gets a copy of them. */
+  void late(TableDefinition table, Follower follower, Batch rows) {
+    int[] ids = follower.lateColumnIds().stream().mapToInt(Integer::intValue).toArray();
+    ColumnVector[] columns = rows.project(Arrays.stream(ids).map(table::ordinalOf).toArray()).columns();
+    LongColumn times = (LongColumn) rows.column(table.ordinalOf(follower.source().timeColumnId()));
+    List<@Nullable Long[]> spans = spans(Kind.LATE, times, follower.source());
+    spans.getFirst()[StaleTable.LATE_ROWS] = (long) rows.size();
+    TableDefinition stale = follower.stale();
+    Batch batch = StaleTable.batch(stale, spans, LateValues.encode(ids, columns));
+    transaction.writeSet().append(stale.id(), stale.columnIds(), batch);
   }
 
   /** Rows have been deleted, or replaced. */

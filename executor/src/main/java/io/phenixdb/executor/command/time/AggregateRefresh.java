@@ -1,5 +1,8 @@
 package io.phenixdb.executor.command.time;
 
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Revision;
+import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -66,12 +69,26 @@ public final class AggregateRefresh {
   }
 
   /**
-   * Refreshes a view.
+   * Refreshes a view, and carries out the revision that follows.
    *
-   * @return how many rows were written
+   * @return how many rows were written, or deleted by a DELETE
    * @throws DatabaseException 40001 when another refresh has committed since the snapshot
    */
-  public long run(Command.RefreshContinuous refresh, CommandContext context) {
+  public long run(
+      Command.RefreshContinuous refresh, @Nullable Object[] parameters, CommandContext context) {
+    TableDefinition view = refresh.view();
+    Transaction transaction = context.transaction();
+    if (refresh.extent() == Extent.NO_DATA
+        && Staleness.of(transaction.read(staleTable(view, transaction.catalog()))).pendingLateRows() > 0) {
+      var _ = refresh(refresh, Extent.STALE, context); // Nothing else could count those rows.
+    }
+    long written = refresh(refresh, refresh.extent(), context);
+    return refresh.revision() instanceof Revision revision
+        ? new AggregateRevision(runner, view, revision, context).run(parameters)
+        : written;
+  }
+
+  private long refresh(Command.RefreshContinuous refresh, Extent extent, CommandContext context) {
     long start = System.nanoTime();
     Transaction transaction = context.transaction();
     TableDefinition view = refresh.view();
@@ -83,15 +100,20 @@ public final class AggregateRefresh {
           "a concurrent transaction has refreshed " + view.name() + "; run the transaction again");
     }
     List<@Nullable Long[]> left = new ArrayList<>();
-    if (!refresh.withData()) {
-      left.add(StaleTable.row(Kind.EVERYTHING));
-      var unused = transaction.insert(stale, StaleTable.batch(stale, left));
+    if (extent != Extent.STALE) {
+      markAllStale(view, transaction);
     }
     Plans planned = plans(refresh, context);
     List<Batch> replaced = rows(planned.stale(), context);
     @Nullable Long[] state = before.state().clone();
     long written = 0;
-    if (refresh.withData()) {
+    state[StaleTable.LATE_ROWS] = before.lateRows();
+    if (extent == Extent.NEW_COLUMN) {
+      state[StaleTable.MERGES_FROM] = state[StaleTable.FINAL_BEFORE];
+    }
+    if (extent == Extent.NO_DATA) {
+      left.add(StaleTable.row(Kind.EVERYTHING));
+    } else {
       ExecutionContext execution = context.execution(NO_PARAMETERS, null);
       written = runner.modify(planned.insert(), execution).updateCount();
       advance(state, rows(planned.progress(), context).getFirst(), stale, transaction);
@@ -108,11 +130,21 @@ public final class AggregateRefresh {
     return written;
   }
 
+  /** Has all buckets of a view recomputed that are not final. */
+  static void markAllStale(TableDefinition view, Transaction transaction) {
+    TableDefinition stale = staleTable(view, transaction.catalog());
+    List<@Nullable Long[]> row = List.<@Nullable Long[]>of(StaleTable.row(Kind.EVERYTHING));
+    var _ = transaction.insert(stale, StaleTable.batch(stale, row));
+  }
+
   /** Keeps the stored rows of a new view's buckets before a time; all others are stale. */
   public static void setFinalBefore(TableDefinition view, long time, Transaction transaction) {
     TableDefinition stale = staleTable(view, transaction.catalog());
     @Nullable Long[] state = StaleTable.row(Kind.STATE);
     state[StaleTable.FINAL_BEFORE] = time;
+    if (view.columns().stream().anyMatch(ColumnDefinition::isHidden)) {
+      state[StaleTable.MERGES_FROM] = time;
+    }
     transaction.truncate(stale);
     var unused =
         transaction.insert(
@@ -179,7 +211,7 @@ public final class AggregateRefresh {
       TableDefinition view, TableDefinition stale, Transaction transaction) {
     ContinuousAggregate continuous = Objects.requireNonNull(view.continuous());
     List<@Nullable Long[]> spans = new ArrayList<>();
-    if (continuous.additive().isEmpty() || !transaction.hasRowsOf(continuous.timed().tableId())) {
+    if (!continuous.addsNewRows() || !transaction.hasRowsOf(continuous.timed().tableId())) {
       return spans;
     }
     TableReader reader = transaction.read(stale);
@@ -194,7 +226,7 @@ public final class AggregateRefresh {
         }
       }
     }
-    spans.removeIf(span -> is(span, Kind.STATE));
+    spans.removeIf(span -> is(span, Kind.STATE) || is(span, Kind.LATE));
     spans.stream()
         .filter(span -> is(span, Kind.ADDED))
         .forEach(span -> span[StaleTable.KIND] = (long) Kind.CHANGED.ordinal());

@@ -1,5 +1,8 @@
 package io.phenixdb.executor.function.datetime;
 
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
@@ -38,6 +41,7 @@ public final class SpanFunctions {
                 out.endArray();
               };
       case WITHIN_SPANS -> SpanFunctions::within;
+      case LATE_COLUMN -> SpanFunctions::lateColumn;
       case IS_NEW_ROW ->
           args ->
               (row, out) -> {
@@ -52,6 +56,17 @@ public final class SpanFunctions {
     long[] elements = ((LongColumn) column.elements()).values();
     return TimeSpans.ofBounds(
         Arrays.copyOfRange(elements, column.offsets()[row], column.offsets()[row + 1]));
+  }
+
+  private static RowFunction lateColumn(Arguments args) {
+    DataType type = args.arrays(2).elements().type();
+    return (row, out) -> {
+      ColumnVector values = LateValues.decode(args.value(0, row), args.longAt(1, row), type);
+      for (int i = 0; i < values.size(); i++) {
+        out.elements().appendFrom(values, i);
+      }
+      out.endArray();
+    };
   }
 
   private static RowFunction within(Arguments args) {
@@ -75,7 +90,7 @@ public final class SpanFunctions {
       spans = ofKinds(args, row, EnumSet.of(Kind.ADDED, Kind.CHANGED));
     } else {
       spans = ofKinds(args, row, EnumSet.of(Kind.CHANGED));
-      if (wanted == Kind.ADDED.ordinal()) {
+      if (wanted != Kind.CHANGED.ordinal()) {
         spans = ofKinds(args, row, EnumSet.of(Kind.ADDED)).without(spans);
       }
     }
@@ -83,7 +98,12 @@ public final class SpanFunctions {
       return spans;
     }
     long lastFinal = args.longAt(FINAL_BEFORE, row) - args.longAt(EARLIER, row) - 1;
-    return spans.without(TimeSpans.ofBounds(new long[] {TimeSpans.NULL + 1, lastFinal}));
+    spans = spans.without(TimeSpans.ofBounds(new long[] {TimeSpans.NULL + 1, lastFinal}));
+    if (wanted != Kind.EVERYTHING.ordinal() && wanted != Kind.LATE.ordinal()) {
+      return spans;
+    }
+    TimeSpans open = TimeSpans.ofBounds(new long[] {lastFinal + 1, Long.MAX_VALUE});
+    return spans.with(ofKinds(args, row, EnumSet.of(Kind.LATE)).without(open));
   }
 
   private static TimeSpans ofKinds(Arguments args, int row, Set<Kind> wanted) {

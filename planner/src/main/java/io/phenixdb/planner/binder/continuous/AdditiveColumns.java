@@ -45,7 +45,8 @@ public final class AdditiveColumns {
           "BOOL_AND", "BOOL_AND",
           "BOOL_OR", "BOOL_OR",
           "PERCENTILE_AGG", "ROLLUP",
-          "HYPERLOGLOG", "ROLLUP");
+          "HYPERLOGLOG", "ROLLUP",
+          "ROLLUP", "ROLLUP");
 
   /** Those that pick a value, by what finds the key that they pick it by. */
   private static final Map<String, String> PICKED_BY =
@@ -100,7 +101,7 @@ public final class AdditiveColumns {
   private List<AdditiveColumn> find() {
     List<SqlNode> items = query.items();
     List<Integer> keys = query.additiveKeys();
-    if (keys.isEmpty()) {
+    if (!Rollups.groupsByKeys(query)) {
       return List.of();
     }
     for (int i = 0; i < items.size(); i++) {
@@ -115,7 +116,7 @@ public final class AdditiveColumns {
         merges.set(i, merge);
       }
     }
-    return additive
+    return additive && (query.inner() == null || partsRollUp(keys))
         ? IntStream.range(0, parts.size())
             .mapToObj(i ->
                 new AdditiveColumn(
@@ -125,12 +126,25 @@ public final class AdditiveColumns {
         : List.of();
   }
 
+  private boolean partsRollUp(List<Integer> keys) {
+    return IntStream.range(0, parts.size())
+        .filter(i -> !keys.contains(i))
+        .mapToObj(parts::get)
+        .filter(Objects::nonNull)
+        .allMatch(part -> Rollups.mergedBy(query, StoredSql.expression(part)) != null);
+  }
+
+  /** The function that merges the results of an aggregate of one argument, or null. */
+  static @Nullable String mergedBy(SqlNode aggregate) {
+    return isKnown(aggregate) ? MERGED_BY.get(name(aggregate)) : null;
+  }
+
   /** An aggregate without its FILTER. */
-  private static SqlNode bare(SqlNode node) {
+  static SqlNode bare(SqlNode node) {
     return node.getKind() == SqlKind.FILTER ? ((SqlCall) node).operand(0) : node;
   }
 
-  private static String name(SqlNode aggregate) {
+  static String name(SqlNode aggregate) {
     return ((SqlCall) bare(aggregate)).getOperator().getName().toUpperCase(Locale.ROOT);
   }
 
@@ -148,6 +162,8 @@ public final class AdditiveColumns {
   private SqlNode merged(SqlNode aggregate) {
     SqlCall call = (SqlCall) bare(aggregate);
     String name = name(call);
+    // Only over another view is it known that the summaries may come in any order.
+    additive &= !name.equals("ROLLUP") || query.inner() != null;
     if (PICKED_BY.containsKey(name)) {
       String by = PICKED_BY.get(name);
       int key = merging(like(aggregate, by, call.operand(1)), by);

@@ -1,5 +1,12 @@
 package io.phenixdb.planner.binder.continuous;
 
+import static io.phenixdb.planner.syntax.Trees.isNotNull;
+import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.truth;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.AggregateInputs;
+import java.util.ArrayList;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.as;
@@ -46,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Where the view is additive, that holds for the buckets whose rows have changed. Those that
  * have only got more rows are merged from their stored rows and the query over the new rows.
+ * Final buckets are merged in the same way with the query over the copies of late rows.
  */
 public final class AggregateQueries {
   /** The schema of the {@link Part}s. */
@@ -58,7 +66,11 @@ public final class AggregateQueries {
     /** Its {@link StaleTable}. */
     STALE,
     /** The rows that a refresh would write now. */
-    FRESH;
+    FRESH,
+    /** The rows that its query has now in all buckets, final or not. */
+    WHOLE,
+    /** The rows of its base table that wait to be merged into final buckets. */
+    LATE;
 
     /** Its name in {@link #SCHEMA}. */
     public String name(TableDefinition view) {
@@ -76,6 +88,7 @@ public final class AggregateQueries {
   private final AggregateQuery query;
   private final SqlNode bucket;
   private final ContinuousAggregate.@Nullable Age finalAge;
+  private final List<ColumnDefinition> lateColumns;
 
   /** The queries of a view. */
   public AggregateQueries(TableDefinition view, PlanningContext context, QueryPlanning planning) {
@@ -84,6 +97,10 @@ public final class AggregateQueries {
     this.query = AggregateQuery.of(view, context, planning);
     this.bucket = column(query.bucketOrdinal());
     this.finalAge = AggregateRetention.finalAge(view, context.catalog());
+    this.lateColumns =
+        AggregateRetention.mayHaveFinalBuckets(view, context.catalog())
+            ? AggregateInputs.lateColumns(view, context.catalog())
+            : List.of();
   }
 
   /** The tables in the FROM of the view's query. */
@@ -103,38 +120,87 @@ public final class AggregateQueries {
             select(shown).from(part(Part.FRESH)).build()));
   }
 
-  /** Those of the stale buckets, with the hidden columns of the view, too. */
+  /** The rows of the stale buckets, with the hidden columns of the view too. */
   public SqlNode fresh() {
-    List<AdditiveColumn> columns = continuous.additive();
-    if (columns.isEmpty()) {
-      SqlSelect rows = query.where(rowIsStale(Kind.EVERYTHING));
-      // A view that has stopped being additive still has the columns of its parts.
-      view.columns().stream()
-          .skip(rows.getSelectList().size())
-          .forEach(column -> rows.getSelectList().add(nullOf(column.type())));
-      return rows;
+    if (continuous.additive().isEmpty()) {
+      return recomputed(rowIsStale(Kind.EVERYTHING));
     }
-    IntPredicate kept = i -> columns.get(i).part() != null;
-    List<String> texts =
-        columns.stream().map(AdditiveColumn::part).filter(Objects::nonNull).toList();
-    List<SqlNode> parts = texts.stream().map(StoredSql::expression).toList();
-    List<Integer> keys =
+    List<SqlNode> branches = new ArrayList<>();
+    branches.add(
+        select(each(this::isPart, this::column))
+            .from(part(Part.STORED))
+            .where(isStale(bucket, lateColumns.isEmpty() ? Kind.ADDED : Kind.LATE))
+            .build());
+    branches.add(query.where(rowIsStale(Kind.CHANGED), parts(), keys()));
+    if (continuous.addsNewRows()) {
+      branches.add(query.where(and(rowIsStale(Kind.ADDED), rowIsNew()), parts(), keys()));
+    }
+    if (!lateColumns.isEmpty()) {
+      branches.add(query.over(part(Part.LATE), parts(), keys()));
+    }
+    return merging(unionAll(branches));
+  }
+
+  /** The rows of {@link Part#WHOLE}, with the hidden columns of the view too. */
+  public SqlNode whole() {
+    return continuous.additive().isEmpty()
+        ? recomputed(truth(true))
+        : merging(query.where(truth(true), parts(), keys()));
+  }
+
+  /** The rows of {@link Part#LATE}, with some columns of the base table. */
+  public static SqlNode late(TableDefinition view, List<ColumnDefinition> columns) {
+    List<SqlNode> values =
         columns.stream()
-            .filter(column -> column.merge() == null)
-            .map(column -> texts.indexOf(column.part()))
+            .<SqlNode>map(column ->
+                call(
+                    "unnest",
+                    call(
+                        name("pg_catalog", "late_column"),
+                        List.of(
+                            name("late_values"),
+                            number(column.id()),
+                            cast(text("{}"), DataType.array(column.type()))))))
             .toList();
-    SqlNode allParts =
-        unionAll(
-            List.of(
-                select(each(kept, this::column))
-                    .from(part(Part.STORED))
-                    .where(isStale(bucket, Kind.ADDED))
-                    .build(),
-                query.where(rowIsStale(Kind.CHANGED), parts, keys),
-                query.where(and(rowIsStale(Kind.ADDED), rowIsNew()), parts, keys)));
+    return select(values)
+        .from(Part.STALE.identifier(view))
+        .where(isNotNull(name("late_values")))
+        .build();
+  }
+
+  private SqlNode recomputed(SqlNode condition) {
+    SqlSelect rows = query.where(condition);
+    // A view that has stopped being additive still has the columns of its parts.
+    view.columns().stream()
+        .skip(rows.getSelectList().size())
+        .forEach(column -> rows.getSelectList().add(nullOf(column.type())));
+    return rows;
+  }
+
+  private boolean isPart(int ordinal) {
+    return continuous.additive().get(ordinal).part() != null;
+  }
+
+  private List<String> partTexts() {
+    return continuous.additive().stream().map(AdditiveColumn::part).filter(Objects::nonNull).toList();
+  }
+
+  private List<SqlNode> parts() {
+    return partTexts().stream().map(StoredSql::expression).toList();
+  }
+
+  /** The positions of the grouping keys among the {@link #parts}. */
+  private List<Integer> keys() {
+    return continuous.additive().stream()
+        .filter(column -> column.merge() == null)
+        .map(column -> partTexts().indexOf(column.part()))
+        .toList();
+  }
+
+  private SqlNode merging(SqlNode parts) {
     return select(each(_ -> true, this::merged))
-        .from(as(allParts, "parts", each(kept, i -> "c" + i)))
-        .groupBy(each(i -> columns.get(i).merge() == null, this::merged))
+        .from(as(parts, "parts", each(this::isPart, i -> "c" + i)))
+        .groupBy(each(i -> continuous.additive().get(i).merge() == null, this::merged))
         .build();
   }
 
@@ -144,7 +210,7 @@ public final class AggregateQueries {
   }
 
   /** The statements of a refresh. */
-  public Command.RefreshContinuous refresh(boolean withData) {
+  public Command.RefreshContinuous refresh(Command.RefreshContinuous.Extent extent) {
     List<SqlNode> all = each(_ -> true, this::column);
     SqlNode staleRows =
         select(name(HiddenColumns.ROW_ID))
@@ -158,14 +224,15 @@ public final class AggregateQueries {
             select(all).from(part(Part.FRESH)).build());
     return new Command.RefreshContinuous(
         view,
-        withData,
+        extent,
         StatementTree.of(staleRows),
         StatementTree.of(insert),
-        StatementTree.of(select(lastRowId(), finalBefore()).build()));
+        StatementTree.of(select(lastRowId(), finalBefore()).build()),
+ null);
   }
 
   private SqlNode lastRowId() {
-    return continuous.additive().isEmpty()
+    return !continuous.addsNewRows()
         ? nullOf(DataType.BIGINT)
         : select(call("max", name(HiddenColumns.ROW_ID)))
             .from(name(query.timed().table().name()), query.timed().alias())

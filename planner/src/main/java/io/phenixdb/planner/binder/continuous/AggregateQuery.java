@@ -1,5 +1,7 @@
 package io.phenixdb.planner.binder.continuous;
 
+import static io.phenixdb.planner.syntax.Trees.truth;
+import java.util.stream.Stream;
 import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.cast;
@@ -61,6 +63,7 @@ public final class AggregateQuery {
    */
   record Input(TableDefinition table, String alias, boolean optional) {}
 
+  private final String sql;
   private final Catalog catalog;
   private final SqlSelect select;
   private final List<Input> inputs = new ArrayList<>();
@@ -80,6 +83,7 @@ public final class AggregateQuery {
    */
   private AggregateQuery(
       String sql, PlanningContext context, QueryPlanning planning, IntPredicate showsBuckets) {
+    this.sql = sql;
     this.catalog = context.catalog();
     if (!(StoredSql.query(sql) instanceof SqlSelect one) || one.getFrom() == null) {
       throw refused(
@@ -195,7 +199,7 @@ public final class AggregateQuery {
   }
 
   /** The ordinals of the items that show the keys; none if a key is not shown. */
-  private List<Integer> keyOrdinals() {
+  List<Integer> keyOrdinals() {
     List<Integer> ordinals =
         lineage.keys().stream()
             .map(key ->
@@ -206,10 +210,10 @@ public final class AggregateQuery {
     return ordinals.contains(-1) ? List.of() : ordinals;
   }
 
-  /** The ordinals of the keys if each row is one group of a base table's rows; else none. */
+  /** The ordinals of the keys if each row is one group of its input's rows; else none. */
   List<Integer> additiveKeys() {
     List<Integer> keys = keyOrdinals();
-    return keys.contains(bucketOrdinal) && !lineage.changesGroups() && inner == null
+    return keys.contains(bucketOrdinal) && !lineage.changesGroups()
         ? keys
         : List.of();
   }
@@ -235,6 +239,87 @@ public final class AggregateQuery {
           key -> item.equalsDeep(key, Litmus.IGNORE) ? number(bucketOrdinal + 1L) : key);
     }
     return dated;
+  }
+
+  /** The query of the view whose buckets make these, or null if a table's time does. */
+  @Nullable AggregateQuery inner() {
+    return inner;
+  }
+
+  /** Whether its buckets are made of those of another continuous aggregate. */
+  public boolean readsBuckets() {
+    return inner != null;
+  }
+
+  /** The conditions of its joins, with the lists of USING, and of its WHERE. */
+  List<SqlNode> conditions() {
+    return Stream.concat(
+            Calls.within(Objects.requireNonNull(select.getFrom()), SqlJoin.class).stream()
+                .flatMap(join -> Stream.ofNullable(join.getCondition())),
+            Stream.ofNullable(select.getWhere()))
+        .toList();
+  }
+
+  /** Whether it and the queries below name only plain columns, unlike whole rows or hidden ones. */
+  public boolean readsPlainColumns() {
+    return (inner == null || inner.readsPlainColumns())
+        && Stream.concat(items().stream(), conditions().stream())
+            .flatMap(each -> Calls.within(each, SqlIdentifier.class).stream())
+            .filter(name -> !name.isStar() || name.names.size() > 1)
+            .allMatch(name -> inputs.stream().anyMatch(input -> isShown(input.table(), name)));
+  }
+
+  private static boolean isShown(TableDefinition table, SqlIdentifier column) {
+    int ordinal = table.columnOrdinal(column.names.getLast());
+    return ordinal >= 0 && !table.columns().get(ordinal).isHidden();
+  }
+
+  /** Some columns of the query, grouped by some of them, over other rows of the base table. */
+  SqlNode over(SqlNode baseRows, List<SqlNode> columns, List<Integer> groupOrdinals) {
+    SqlNode rows = as(baseRows, timed.alias());
+    if (inner != null) {
+      List<Integer> shown = Rollups.usableOrdinals(inner);
+      rows =
+          as(
+              inner.over(
+                  baseRows,
+                  shown.stream().map(inner.items()::get).toList(),
+                  inner.additiveKeys().stream().map(shown::indexOf).toList()),
+              timed.alias(),
+              shown.stream().map(i -> timed.table().columns().get(i).name()).toList());
+    }
+    SqlSelect other =
+        (SqlSelect) Calls.withNames(where(truth(true), columns, groupOrdinals), this::withoutSchema);
+    other.setFrom(replaced(Objects.requireNonNull(other.getFrom()), inputs.indexOf(timed), rows));
+    return other;
+  }
+
+  /** The rows that take the place of the timed table have its alias, and no schema. */
+  private SqlNode withoutSchema(SqlIdentifier name) {
+    List<String> table = List.of(timed.table().name().schema(), timed.alias());
+    return name.names.size() == 3 && name.names.subList(0, 2).equals(table)
+        ? name.getComponent(1, 3)
+        : name;
+  }
+
+  /** A FROM clause with another item in the place of one of its tables, counted from 0. */
+  private static SqlNode replaced(SqlNode from, int position, SqlNode item) {
+    if (!(from instanceof SqlJoin join)) {
+      return item;
+    }
+    int left = Calls.within(join.getLeft(), SqlJoin.class).size() + 1;
+    SqlJoin copy = (SqlJoin) join.clone(SqlParserPos.ZERO);
+    if (position < left) {
+      copy.setLeft(replaced(join.getLeft(), position, item));
+    } else {
+      copy.setRight(replaced(join.getRight(), position - left, item));
+    }
+    return copy;
+  }
+
+  /** The text of the query. */
+  public String sql() {
+    return sql;
   }
 
   /** The tables in FROM. */
@@ -320,8 +405,8 @@ public final class AggregateQuery {
     return CopyingShuttle.copy(copy);
   }
 
-  /** The same with other columns, grouped by some of them. */
-  SqlNode where(SqlNode condition, List<SqlNode> columns, List<Integer> groupOrdinals) {
+  /** The query with one more condition and other columns, grouped by some of them. */
+  SqlSelect where(SqlNode condition, List<SqlNode> columns, List<Integer> groupOrdinals) {
     SqlSelect other = where(condition);
     other.setSelectList(list(columns.stream().map(CopyingShuttle::copy).toList()));
     List<SqlNode> groups = groupOrdinals.stream().map(i -> number(i + 1L)).toList();

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.catalog.builtin;
 
+import static io.phenixdb.storage.column.type.DataType.VARBINARY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.ANY_ARRAY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
@@ -17,8 +18,9 @@ public enum SpanFunction implements ScalarFunction {
   /**
    * Arguments: the kinds, first and last buckets of the rows of a {@link
    * io.phenixdb.storage.catalog.StaleTable}; the time before which buckets are final; the ordinal
-   * of the kind that is asked for, where EVERYTHING stands for both others; by how much each span
-   * begins earlier, and ends later. Times that are CHANGED are not ADDED.
+   * of the kind that is asked for, where LATE includes ADDED and EVERYTHING stands for all; by
+   * how much each span begins earlier, and ends later. Times that are CHANGED are not ADDED, and
+   * final ones are only LATE.
    */
   STALE_SPANS(
       takes(ANY_ARRAY, ANY_ARRAY, ANY_ARRAY, ANY, INTEGER, BIGINT, BIGINT)
@@ -29,7 +31,12 @@ public enum SpanFunction implements ScalarFunction {
   /** Arguments: a time, which may be NULL; spans. */
   WITHIN_SPANS(takes(ANY, ANY_ARRAY).gives(BOOLEAN).neverNull().seesNulls().hidden()),
   /** Arguments: a row id; the first one that is new. Rows that are not committed yet are, too. */
-  IS_NEW_ROW(takes(BIGINT, BIGINT).gives(BOOLEAN).hidden());
+  IS_NEW_ROW(takes(BIGINT, BIGINT).gives(BOOLEAN).hidden()),
+  /**
+   * One column of some late rows, as an array. Arguments: their {@link
+   * io.phenixdb.storage.column.codec.LateValues}; the id of the column; an array of its type.
+   */
+  LATE_COLUMN(takes(VARBINARY, BIGINT, ANY_ARRAY).gives(ResultType.typeOf(2)).hidden());
 
   private final Declaration declaration;
 

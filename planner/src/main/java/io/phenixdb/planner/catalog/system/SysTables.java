@@ -54,7 +54,8 @@ final class SysTables {
       nodes open: node_id text, address text, role text, this_node bool, last_log_index int8
       continuous_aggregates open: schema_name text, view_name text, source_table text,
         additive bool, state text, stale_spans int8, lag_millis int8, refreshed_at timestamp,
-        refresh_rows int8, refresh_millis float8, final_before timestamp, error text
+        refresh_rows int8, refresh_millis float8, final_before timestamp, error text,
+        late_rows int8
       upkeep_failures: schema_name text, table_name text, task text, sqlstate text, error text,
         attempts int8, failing_since timestamp, last_attempt timestamp
       dump: step int8, statement text, rows_query text, warning text

@@ -108,19 +108,50 @@ public sealed interface Command extends PlannedStatement {
   /**
    * REFRESH MATERIALIZED VIEW of a continuous aggregate: its stale rows are replaced.
    *
-   * @param withData false to forget all rows that are not final, and compute none
    * @param stale a query for the ids of the rows that are replaced
    * @param insert an INSERT of those that replace them
    * @param progress a query for one row: the largest id of the rows that are added, and the time
    *     before which buckets are final now; each NULL where there is none
+   * @param revision what follows for final rows, or null
    */
   record RefreshContinuous(
       TableDefinition view,
-      boolean withData,
+      Extent extent,
       Substatement stale,
       Substatement insert,
-      Substatement progress)
-      implements Command {}
+      Substatement progress,
+      @Nullable Revision revision)
+      implements Command {
+
+    /** Which buckets that are not final are concerned. */
+    public enum Extent {
+      /** The stale ones are computed. */
+      STALE,
+      /** All are computed, because the view has got a column that the final ones lack. */
+      NEW_COLUMN,
+      /** All are forgotten, and none is computed. */
+      NO_DATA
+    }
+
+    /**
+     * A DELETE of final rows, or their recomputation.
+     *
+     * @param old a query for the id of each row, and for its bucket as a text if it must stay
+     * @param replacement a query for the new rows; null for a DELETE
+     */
+    public record Revision(
+        Substatement old, @Nullable Substatement replacement, List<DataType> parameters) {}
+
+    /** This refresh, followed by a revision. */
+    public RefreshContinuous with(Revision following) {
+      return new RefreshContinuous(view, extent, stale, insert, progress, following);
+    }
+
+    @Override
+    public List<DataType> parameters() {
+      return revision == null ? List.of() : revision.parameters();
+    }
+  }
 
   /**
    * Says which buckets of a new continuous aggregate are final: those before a query's one value.

@@ -99,7 +99,10 @@ public final class StatementTag {
       case Command.CreateTableAs ignored -> SELECT;
       case Command.RefreshView ignored -> "REFRESH MATERIALIZED VIEW";
       case Command.SetFinalBefore ignored -> "CREATE MATERIALIZED VIEW";
-      case Command.RefreshContinuous ignored -> "REFRESH MATERIALIZED VIEW";
+      case Command.RefreshContinuous refresh ->
+          refresh.revision() != null && refresh.revision().replacement() == null
+              ? "DELETE"
+              : "REFRESH MATERIALIZED VIEW";
       case Command.Truncate ignored -> "TRUNCATE TABLE";
       case Command.RestartSequence ignored -> "ALTER SEQUENCE";
       case Command.CopyFrom ignored -> COPY;

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.ddl;
 
+import io.phenixdb.parser.dml.DeleteStatement;
+import io.phenixdb.planner.statement.ddl.schema.AggregateRevisions;
 import io.phenixdb.parser.access.AlterDefaultPrivileges;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.AlterRoleSetting;
@@ -190,6 +192,7 @@ public final class CommandPlanner {
     }
     return switch (statement) {
       case ExplainStatement explain -> null;
+      case DeleteStatement delete -> new AggregateRevisions(scope).delete(delete);
       case CreateTable create when create.query() instanceof ExecuteNamed execute ->
           NamedStatementPlanner.execute(execute);
       case CreateTable create -> new CreateTablePlanner(scope).plan(create);

@@ -1,5 +1,8 @@
 package io.phenixdb.planner.statement.query;
 
+import org.apache.calcite.rex.RexNode;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.storage.catalog.AggregateInputs;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.logical.table.ReadGuard;
@@ -32,6 +35,9 @@ final class ContinuousViews {
   /** The ids of the aggregates whose queries are being bound. */
   private final Deque<Long> expanding = new ArrayDeque<>();
 
+  /** Whether the query for the late rows of an aggregate is being bound. */
+  private boolean readingLate;
+
   ContinuousViews(ActingUser user, CatalogRelations relations) {
     this.user = user;
     this.relations = relations;
@@ -52,24 +58,57 @@ final class ContinuousViews {
       if (stale == null) {
         continue;
       }
-      ReadGuard guard = user.guardOfAggregate(() -> requirePart(view));
-      if (name.equals(AggregateQueries.Part.FRESH.name(view))) {
-        return () -> {
-          guard.read(view);
-          return relations.typed(rows(view, AggregateQueries::fresh), view.columns());
-        };
-      }
-      TableDefinition stored =
-          name.equals(AggregateQueries.Part.STORED.name(view))
-              ? view
-              : name.equals(AggregateQueries.Part.STALE.name(view)) ? stale : null;
-      if (stored != null) {
-        return () ->
-            relations.scan(
-                stored, new QualifiedName(AggregateQueries.SCHEMA, name), guard, List.of());
+      for (AggregateQueries.Part part : AggregateQueries.Part.values()) {
+        if (name.equals(part.name(view))) {
+          return () -> part(view, part, part == AggregateQueries.Part.STALE ? stale : view);
+        }
       }
     }
     return null;
+  }
+
+  private BoundQuery part(TableDefinition view, AggregateQueries.Part part, TableDefinition table) {
+    ReadGuard guard = user.guardOfAggregate(() -> requirePart(view));
+    QualifiedName name = new QualifiedName(AggregateQueries.SCHEMA, part.name(view));
+    return switch (part) {
+      case STORED -> relations.scan(table, name, guard, List.of());
+      case STALE -> {
+        BoundQuery rows = relations.scan(table, name, guard, List.of());
+        // The right to read an aggregate is none to read the rows that it has yet to merge.
+        yield readingLate ? rows : withoutLateRows(rows);
+      }
+      case FRESH, WHOLE -> {
+        guard.read(view);
+        yield relations.typed(
+            rows(view, part == AggregateQueries.Part.FRESH ? AggregateQueries::fresh : AggregateQueries::whole),
+            view.columns());
+      }
+      case LATE -> late(view);
+    };
+  }
+
+  private static BoundQuery withoutLateRows(BoundQuery stale) {
+    RelNode rows = stale.rel();
+    List<RexNode> all = List.copyOf(rows.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
+    int count = StaleTable.LATE_ROWS;
+    return new BoundQuery(
+        Plans.project(rows, all.subList(0, count), rows.getRowType().getFieldNames().subList(0, count)),
+        stale.columns().subList(0, count));
+  }
+
+  private BoundQuery late(TableDefinition view) {
+    if (!expanding.contains(view.id())) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: only " + view.name() + " itself reads its late rows");
+    }
+    List<ColumnDefinition> columns = AggregateInputs.lateColumns(view, user.context().catalog());
+    readingLate = true;
+    try {
+      return relations.typed(relations.bind(AggregateQueries.late(view, columns)), columns);
+    } finally {
+      readingLate = false;
+    }
   }
 
   /** Policies filter the whole aggregate, so a user whom they bind may not name its parts. */

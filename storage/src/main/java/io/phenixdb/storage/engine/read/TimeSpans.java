@@ -42,6 +42,20 @@ public final class TimeSpans {
     return new TimeSpans(Arrays.copyOf(bounds, count));
   }
 
+  /** The times of this set and of another one. */
+  public TimeSpans with(TimeSpans other) {
+    if (other.isEmpty()) {
+      return this;
+    }
+    List<long[]> spans = new ArrayList<>();
+    for (long[] each : List.of(bounds, other.bounds)) {
+      for (int i = 0; i < each.length; i += 2) {
+        spans.add(new long[] {each[i], each[i + 1]});
+      }
+    }
+    return union(spans);
+  }
+
   /** The times that another set has not. */
   public TimeSpans without(TimeSpans other) {
     long[] left = new long[bounds.length + other.bounds.length];

@@ -183,7 +183,8 @@ class ManifestFormatTest {
             List.of(new ContinuousAggregate.AdditiveColumn("a", null)),
             5,
             new ContinuousAggregate.Age(1, 0),
-            false);
+            false,
+            ContinuousAggregate.Merging.DIRECT);
     Partitioning partitioning =
         new Partitioning(
             List.of(1),

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
+import io.phenixdb.planner.statement.ddl.schema.AggregateColumnPlanner;
 import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.ddl.SetLineage;
 import io.phenixdb.parser.ddl.TableConstraint;
@@ -137,6 +138,11 @@ public record AlterTablePlanner(DdlScope scope) {
         && statement.actions.stream().noneMatch(AlterTablePlanner::needsOthers)
         && !statement.actions.stream().allMatch(AddColumn.class::isInstance)) {
       return oneByOne(statement);
+    }
+    if (found.continuous() != null && statement.actions.getFirst() instanceof AddColumn add) {
+      return statement.actions.size() > 1
+          ? oneByOne(statement)
+          : new AggregateColumnPlanner(scope, found).plan(statement.title(), add);
     }
     if (found.query() == null
         || !statement.actions.stream()
@@ -450,7 +456,7 @@ public record AlterTablePlanner(DdlScope scope) {
     }
 
     // Ids of added columns lie above those of CREATE TABLE and are never given twice.
-    int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
+    int columnId = ColumnPlanner.newId(scope);
     new ColumnPlanner(scope).append(draft, add.column, columnId, alteration.before);
     ColumnDefinition column = draft.columns.getLast();
     ConstraintPlanner constraints = new ConstraintPlanner(scope);

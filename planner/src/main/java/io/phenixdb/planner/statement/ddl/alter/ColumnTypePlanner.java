@@ -201,7 +201,7 @@ record ColumnTypePlanner(DdlScope scope) {
           "add USING %s::%s".formatted(Identifiers.text(column.name()), type));
     }
     alteration.fill(set, column.name(), value, null);
-    int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
+    int columnId = ColumnPlanner.newId(scope);
     draft.columns.set(ordinal, ColumnChanges.typed(column, type).withId(columnId));
   }
 

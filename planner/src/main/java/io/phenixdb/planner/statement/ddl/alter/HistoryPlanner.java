@@ -70,7 +70,7 @@ record HistoryPlanner(DdlScope scope) {
   }
 
   private int append(Alteration alteration, SqlNode place, String name, SqlNode value) {
-    int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
+    int columnId = ColumnPlanner.newId(scope);
     VersioningPlanner.append(alteration.draft, name, columnId);
     alteration.fillAll(place, alteration.draft.columns.getLast(), value);
     return columnId;

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
+import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
@@ -66,7 +67,7 @@ public record MaterializedViewPlanner(DdlScope scope) {
         refresh == null
             ? filling(table)
             : StatementTree.of(
-                new RefreshMaterializedView(SqlParserPos.ZERO, Trees.name(name), true));
+                new RefreshMaterializedView(SqlParserPos.ZERO, Trees.name(name), true, null));
     return clauses.withData()
         ? new Command.CreateTableAs(changes, filling, List.of())
         : DdlScope.changed(statement.title(), changes);
@@ -78,9 +79,12 @@ public record MaterializedViewPlanner(DdlScope scope) {
     if (table == null) {
       throw undefined(scope, statement.name);
     }
+    if (statement.condition instanceof SqlNode condition) {
+      return new AggregateRevisions(scope).refresh(statement, table, condition);
+    }
     if (table.continuous() != null) {
       return new AggregateQueries(table, scope.context(), scope.queries())
-          .refresh(statement.withData);
+          .refresh(statement.withData ? Extent.STALE : Extent.NO_DATA);
     }
     return new Command.RefreshView(table, statement.withData ? filling(table) : null);
   }

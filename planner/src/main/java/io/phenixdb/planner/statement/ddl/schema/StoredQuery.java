@@ -41,10 +41,15 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
     if (view.refresh() == null) {
       return of(view.query(), scope);
     }
-    StoredQuery written = of(view.query(), scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
+    StoredQuery written = ofAggregate(view.query(), scope);
     SqlNode dated =
         AggregateQuery.of(written.sql(), scope.context(), scope.queries()).withBucketsAsDates();
-    return dated == null ? written : of(dated, scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
+    return dated == null ? written : ofAggregate(dated, scope);
+  }
+
+  /** The text of the query of a continuous aggregate. */
+  static StoredQuery ofAggregate(SqlNode query, DdlScope scope) {
+    return of(query, scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
   }
 
   private static StoredQuery of(SqlNode query, DdlScope scope, StoredText.Kind kind) {

@@ -145,6 +145,11 @@ public record ColumnPlanner(DdlScope scope) {
         new ColumnDefinition(columnId, name, type, false, null, kind, sequence.id(), null));
   }
 
+  /** An id for a column of an existing table, which none of its columns has ever had. */
+  public static int newId(DdlScope scope) {
+    return Math.toIntExact(MAX_COLUMNS + scope.newId());
+  }
+
   /** Refuses a column name that the table has (42701) or that is a hidden column's (42602). */
   public static void requireNewName(TableDraft draft, SqlNode place, String name) {
     if (draft.columns.stream().anyMatch(column -> column.name().equals(name))) {

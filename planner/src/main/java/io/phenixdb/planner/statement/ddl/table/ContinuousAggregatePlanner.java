@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.ddl.table;
 
+import io.phenixdb.storage.catalog.ContinuousAggregate.Merging;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.planner.binder.continuous.AdditiveColumns;
@@ -42,16 +44,10 @@ public final class ContinuousAggregatePlanner {
   public void plan(TableDraft draft, ContinuousRefresh refresh) {
     requireRepeatable();
     query.joinedTables().forEach(joined -> requireJoinable(joined, draft.name));
-    List<AdditiveColumn> additive = AdditiveColumns.of(query, this::type);
+    List<AdditiveColumn> additive = parts();
     for (int i = draft.columns.size(); i < additive.size(); i++) {
-      DataType type =
-          type(StoredExpression.of(draft.id, Objects.requireNonNull(additive.get(i).part())));
-      draft.columns.add(
-          new ColumnDefinition(
-              draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1,
-              "$part" + i,
-              type,
-              true));
+      int id = draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1;
+      draft.columns.add(partColumn(draft, additive, i, id));
     }
     ContinuousAggregate.Age every = length(refresh.every);
     if (every != null && (every.months() != 0 || every.micros() == 0)) {
@@ -68,13 +64,68 @@ public final class ContinuousAggregatePlanner {
             additive,
             every == null ? 0 : every.micros(),
             length(refresh.finalAfter),
-            refresh.finalAfter == null && refresh.finalBefore != null);
+            refresh.finalAfter == null && refresh.finalBefore != null,
+ additive.isEmpty() || hasOlderNodes() ? null : merging(query));
     draft.continuous = continuous;
     draft.unpopulated = false;
     for (ContinuousAggregate.Source read : continuous.sources()) {
       TableDefinition source = Objects.requireNonNull(scope.catalog().table(read.tableId()));
       AggregateRetention.requireKept(source, draft.definition(), query.tables().contains(source));
     }
+  }
+
+  /** Nodes of release 0.5.0 cannot read the late rows that writers store for a view. */
+  private boolean hasOlderNodes() {
+    return scope.catalog().stored().migration() < Catalog.LAST_MIGRATION;
+  }
+
+  private List<AdditiveColumn> parts() {
+    return query.readsBuckets() && (hasOlderNodes() || !query.readsPlainColumns())
+        ? List.of()
+        : AdditiveColumns.of(query, this::type);
+  }
+
+  private static @Nullable Merging merging(AggregateQuery query) {
+    if (!query.readsPlainColumns()) {
+      return null;
+    }
+    return query.readsBuckets() ? Merging.THROUGH_VIEW : Merging.DIRECT;
+  }
+
+  private ColumnDefinition partColumn(
+      TableDraft draft, List<AdditiveColumn> parts, int ordinal, int id) {
+    SqlNode part = StoredExpression.of(draft.id, Objects.requireNonNull(parts.get(ordinal).part()));
+    return new ColumnDefinition(id, "$part" + ordinal, type(part), true);
+  }
+
+  /** An additive view of an earlier release that merges late rows, if its query allows that. */
+  public static TableDefinition mergingLateRows(TableDefinition view, DdlScope scope) {
+    TableDraft draft = new TableDraft(view);
+    draft.continuous =
+        Objects.requireNonNull(view.continuous())
+            .withMerging(merging(AggregateQuery.of(view, scope.context(), scope.queries())));
+    return draft.definition();
+  }
+
+  /**
+   * A view with this query, which has one more item than its own. All hidden columns are new,
+   * because the rows that are not recomputed are never merged again.
+   */
+  public TableDefinition withColumn(TableDefinition view, String name, DataType type) {
+    requireRepeatable();
+    ContinuousAggregate old = Objects.requireNonNull(view.continuous());
+    List<AdditiveColumn> additive =
+        old.merging() == null && query.readsBuckets() ? List.of() : parts();
+    TableDraft draft = new TableDraft(view);
+    draft.query = query.sql();
+    draft.columns.removeIf(ColumnDefinition::isHidden);
+    draft.columns.add(new ColumnDefinition(ColumnPlanner.newId(scope), name, type, true));
+    for (int i = draft.columns.size(); i < additive.size(); i++) {
+      draft.columns.add(partColumn(draft, additive, i, ColumnPlanner.newId(scope)));
+    }
+    draft.continuous =
+        old.withAdditive(old.merging() == null || query.readsPlainColumns() ? additive : List.of());
+    return draft.definition();
   }
 
   /**
