@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.datetime;
 
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
@@ -57,17 +59,34 @@ final class TimeBuckets {
 
     @Override
     public void apply(int row, ColumnBuilder out) {
-      long value = args.longAt(1, row);
-      boolean dates = out.type().kind() == TypeKind.DATE;
-      if (!dates && value >= since && value < until) {
-        out.appendLong(start);
-        return;
+      out.appendLong(bucket(row, args.longAt(1, row), out.type().kind() == TypeKind.DATE));
+    }
+
+    @Override
+    public @Nullable LongColumn applyToAll(DataType type) {
+      if (args.constant(1)
+          || !(args.column(1) instanceof LongColumn moments)
+          || IntStream.range(0, args.count()).anyMatch(each -> args.column(each).mayHaveNulls())) {
+        return null;
       }
+      boolean dates = type.kind() == TypeKind.DATE;
+      long[] values = moments.values();
+      long[] starts = new long[moments.size()];
+      for (int row = 0; row < starts.length; row++) {
+        starts[row] = bucket(row, values[row], dates);
+      }
+      return new LongColumn(type, starts, null, starts.length);
+    }
+
+    private long bucket(int row, long value, boolean dates) {
+      return value >= since && value < until ? start : newBucket(row, value, dates);
+    }
+
+    private long newBucket(int row, long value, boolean dates) {
       BucketGrid grid = oneGrid && known != null ? known : BucketGrid.of(args, 0, 2, row);
       known = grid;
       if (Infinity.is(args.type(1).kind(), value)) {
-        out.appendLong(value);
-        return;
+        return value;
       }
       long moment = BucketGrid.micros(args, 1, row, null);
       long found = grid.start(moment);
@@ -76,7 +95,7 @@ final class TimeBuckets {
       since = repeats ? grid.since(moment) : 0;
       until = repeats ? grid.until(moment) : 0;
       start = found;
-      out.appendLong(dates ? DateTimes.day(found) : found);
+      return dates ? DateTimes.day(found) : found;
     }
   }
 
