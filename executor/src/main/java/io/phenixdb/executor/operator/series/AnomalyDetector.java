@@ -26,13 +26,19 @@ public final class AnomalyDetector {
   private static final List<Integer> SPANS = List.of(1, 8, 64);
 
   /** The excess that scores 0.5. */
-  private static final double THRESHOLD = 0.075;
+  private static final double THRESHOLD = 0.1;
 
   private static final double WORSE_FACTOR = 3;
   private static final int BASELINE_SPAN = 200;
 
   /** A season counts when its errors are below this share of those of the moving average. */
-  private static final double USEFUL_SHARE = 0.8;
+  private static final double USEFUL_SHARE = 0.6;
+
+  /** Differences from a season also carry the anomalies of earlier seasons, so they count less. */
+  private static final double SEASONAL_WEIGHT = 0.5;
+
+  /** An anomaly has ended when this many rows were normal. */
+  private static final int QUIET_ROWS = 16;
 
   private static final double RESOLUTION = 1e-9;
 
@@ -103,7 +109,7 @@ public final class AnomalyDetector {
       double share = season.errors / season.baselineErrors;
       if (share < bestShare && !Double.isNaN(excess)) {
         bestShare = share;
-        seasonal = excess;
+        seasonal = SEASONAL_WEIGHT * excess;
       }
       season.errors += Math.abs(residual);
       season.baselineErrors += Math.abs(value - baseline);
@@ -127,7 +133,7 @@ public final class AnomalyDetector {
   }
 
   private double score(int row, double excess) {
-    if (row - lastUnusualRow > ControlChart.DELAY_ROWS) {
+    if (row - lastUnusualRow > QUIET_ROWS) {
       peak = 0;
     }
     double threshold = Math.max(THRESHOLD, WORSE_FACTOR * peak);

@@ -5,32 +5,34 @@ package io.phenixdb.executor.operator.series;
  * has been. Takes constant time and memory a value. Confined to one series.
  *
  * <p>An average widens the limits only some rows later, so that a slow drift is not taken for
- * normal step by step. Limits are forgotten in generations, so that one wild value does not hide
- * all later ones for ever.
+ * normal step by step. It widens them only a little unless an earlier event went as far, so that an
+ * incident does not hide its first repetition.
  */
 final class ControlChart {
   /** The most rows that an average waits before it counts as known. */
-  static final int DELAY_ROWS = 64;
+  private static final int DELAY_ROWS = 64;
 
-  private static final int GENERATION_ROWS = 1 << 14;
+  /** Averages that are this far apart belong to different events. */
+  private static final int EVENT_ROWS = 200;
+
+  /** The share of their distance by which an average without precedent moves the limits. */
+  private static final double STEP = 0.05;
+
   private static final int LEAST_KNOWN = 20;
   private static final int LEAST_KNOWN_SPANS = 4;
 
   /** Limits of fewer averages than these are too narrow, and an excess counts for less. */
-  private static final double SETTLED = 200;
+  private static final double SETTLED = 400;
 
   private static final double MAX_EXCESS = 1e6;
 
   private final int span;
-  private final double[] waiting = new double[DELAY_ROWS];
+  private final double[] recent = new double[DELAY_ROWS + EVENT_ROWS];
+  private final Extremes limits = new Extremes();
+  private final Extremes precedents = new Extremes();
   private long values;
   private long averages;
-  private long known;
   private double average;
-  private double low = Double.POSITIVE_INFINITY;
-  private double high = Double.NEGATIVE_INFINITY;
-  private double olderLow = Double.POSITIVE_INFINITY;
-  private double olderHigh = Double.NEGATIVE_INFINITY;
 
   /**
    * An empty chart.
@@ -56,32 +58,36 @@ final class ControlChart {
       return Double.NaN;
     }
     double excess = excess(resolution);
-    waiting[(int) (averages++ % DELAY_ROWS)] = average;
-    while (averages - known >= Math.clamp(averages / 4, 1, DELAY_ROWS)) {
-      learn(waiting[(int) (known % DELAY_ROWS)]);
+    recent[(int) (averages++ % recent.length)] = average;
+    while (averages - limits.count() >= Math.clamp(averages / 4, 1, DELAY_ROWS)) {
+      learn(limits.count());
     }
     return excess;
   }
 
   private double excess(double resolution) {
+    long known = limits.count();
     if (known < Math.max(LEAST_KNOWN, LEAST_KNOWN_SPANS * span)) {
       return Double.NaN;
     }
-    double lowest = Math.min(low, olderLow);
-    double highest = Math.max(high, olderHigh);
-    double outside = Math.max(average - highest, lowest - average);
-    double share = outside / (highest - lowest) / Math.max(1, SETTLED / known);
+    double outside = Math.max(average - limits.highest(), limits.lowest() - average);
+    double share = outside / (limits.highest() - limits.lowest()) / Math.max(1, SETTLED / known);
     return outside > resolution && share > 0 ? Math.min(share, MAX_EXCESS) : 0;
   }
 
-  private void learn(double past) {
-    if (known++ % GENERATION_ROWS == 0) {
-      olderLow = low;
-      olderHigh = high;
-      low = past;
-      high = past;
+  private void learn(long number) {
+    if (number >= EVENT_ROWS) {
+      precedents.add(recent[(int) ((number - EVENT_ROWS) % recent.length)]);
     }
-    low = Math.min(low, past);
-    high = Math.max(high, past);
+    double past = recent[(int) (number % recent.length)];
+    double step = STEP * (limits.highest() - limits.lowest());
+    if (number > LEAST_KNOWN && step > 0) {
+      past =
+          Math.clamp(
+              past,
+              Math.min(precedents.lowest(), limits.lowest() - step),
+              Math.max(precedents.highest(), limits.highest() + step));
+    }
+    limits.add(past);
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.operator.series;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.phenixdb.executor.value.codec.DateTimes.MICROS_PER_DAY;
 import static io.phenixdb.executor.value.codec.DateTimes.MICROS_PER_HOUR;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -72,10 +74,25 @@ class AnomalyDetectorTest {
   }
 
   @Test
-  void aWildValueIsForgottenInTheEnd() {
+  void anIncidentHidesNeitherASmallerOneNorItsRepetition() {
     double[] values =
-        hourly(40_000, row -> row == 100 ? 1e9 : row == 9999 || row == 39_999 ? 5 : row % 2);
-    assertEquals(List.of(100, 39_999), alarms(values, List.of()));
+        hourly(5_000, row -> row == 1_000 || row == 3_000 ? 1e3 : row == 2_000 ? 5 : row % 2);
+    assertEquals(List.of(1_000, 2_000, 3_000), alarms(values, List.of()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {60, 360, 8_640})
+  void aRegularJobBecomesNormal(int period) {
+    double[] values = hourly(60_000, row -> row > 999 && row % period == 0 ? 30 : row % 2);
+    List<Integer> alarms = alarms(values, List.of());
+    assertTrue(alarms.size() >= 2 && alarms.size() <= 6, alarms.toString());
+  }
+
+  @Test
+  void wildValuesAreForgottenInTheEnd() {
+    double[] values =
+        hourly(40_000, row -> row == 100 || row == 900 ? 1e9 : row == 9999 || row == 39_999 ? 5 : row % 2);
+    assertEquals(List.of(100, 900, 39_999), alarms(values, List.of()));
   }
 
   @Test
