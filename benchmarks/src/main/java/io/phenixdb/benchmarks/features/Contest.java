@@ -20,7 +20,7 @@ final class Contest {
 
   private static final int MIN_ROUNDS = 4;
 
-  /** The JIT compiler may not have finished in the first trial, so a miss gets further ones. */
+  /** Longer trials follow while a time of either system changes, whichever system is faster. */
   private static final int MAX_TRIALS = 3;
 
   /**
@@ -95,18 +95,18 @@ final class Contest {
     try {
       compare(group, steps, cycles.stream().map(Cycle::answers).toList());
       long nanos = TimeUnit.MILLISECONDS.toNanos(settings.millis) * group.timeShare * timed.size();
-      List<Figure> figures;
       int trial = 0;
       do {
         repeat(cycles, nanos << trial);
-        figures = timed.stream().map(step -> figure(group, step, cycles)).toList();
-      } while (++trial < MAX_TRIALS
-          && nanos > 0
-          && figures.stream().anyMatch(figure -> figure.isSlow() || figure.growsFast()));
-      figures.forEach(report::add);
+      } while (++trial < MAX_TRIALS && nanos > 0 && !areStable(cycles, timed));
+      timed.forEach(step -> report.add(figure(group, step, cycles)));
     } catch (IllegalStateException e) {
       report.fail(group, String.valueOf(e.getMessage()));
     }
+  }
+
+  private static boolean areStable(List<Cycle> cycles, List<Integer> steps) {
+    return cycles.stream().allMatch(cycle -> steps.stream().allMatch(cycle::isStable));
   }
 
   private void compare(Group group, List<Step> steps, List<List<Answer>> answers) {

@@ -3,7 +3,6 @@ package io.phenixdb.benchmarks.features;
 import io.phenixdb.benchmarks.analytics.Answer;
 import io.phenixdb.benchmarks.measure.Summary;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -12,6 +11,9 @@ import java.util.function.LongSupplier;
  * repeated. Confined to one thread.
  */
 final class Cycle {
+  /** A time is stable if it changes by less than this factor. */
+  private static final double MAX_DRIFT = 1.1;
+
   private final List<Step> steps;
 
   /** For each round, the microseconds of each step. */
@@ -57,7 +59,18 @@ final class Cycle {
 
   /** The median time of a step in the later half of the rounds. The earlier half is the warm-up. */
   double micros(int step) {
-    double[] all = rounds.stream().mapToDouble(round -> round[step]).toArray();
-    return Summary.of(Arrays.copyOfRange(all, all.length / 2, all.length)).median();
+    return median(step, rounds.size() / 2, rounds.size());
+  }
+
+  /** Whether {@link #micros} is close to the median of the second quarter of at least 4 rounds. */
+  boolean isStable(int step) {
+    double before = median(step, rounds.size() / 4, rounds.size() / 2);
+    double after = micros(step);
+    return Math.max(before, after) <= MAX_DRIFT * Math.min(before, after);
+  }
+
+  private double median(int step, int from, int to) {
+    return Summary.of(rounds.subList(from, to).stream().mapToDouble(round -> round[step]).toArray())
+        .median();
   }
 }
