@@ -1,19 +1,14 @@
 package io.phenixdb.benchmarks.interchange;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +27,7 @@ class NestedParquetTest {
 
   @BeforeEach
   void requirePyarrow() {
-    assumeTrue(System.getenv("PHENIX_PYTHON") != null, "PHENIX_PYTHON names a Python with pyarrow");
+    Pyarrow.assumeInstalled();
   }
 
   @Test
@@ -86,14 +81,6 @@ class NestedParquetTest {
   }
 
   private String python(Object... arguments) throws IOException {
-    Path script = folder.resolve("nested_parquet.py");
-    try (var source = NestedParquetTest.class.getResourceAsStream("/nested_parquet.py")) {
-      Files.write(script, Objects.requireNonNull(source).readAllBytes());
-    }
-    List<String> command =
-        new ArrayList<>(List.of(System.getenv("PHENIX_PYTHON"), "-X", "utf8", script.toString()));
-    List.of(arguments).forEach(argument -> command.add(argument.toString()));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    return Pyarrow.run("nested_parquet.py", folder, arguments);
   }
 }

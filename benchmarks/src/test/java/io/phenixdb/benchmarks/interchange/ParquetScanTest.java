@@ -156,6 +156,37 @@ class ParquetScanTest {
     assertEquals(rows(theirs, query.formatted("t")), rows(ours, query.formatted(typed)));
   }
 
+  /** One file is divided by row groups, three too, and forty by files. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 40})
+  void threadsReadEachRowOnce(int count) throws SQLException {
+    Path parts = folder.resolve("of" + count);
+    theirs.execute(
+        "COPY (SELECT *, id * %s // %s AS part FROM t) TO '%s' (FORMAT parquet, PARTITION_BY part, ROW_GROUP_SIZE %s)"
+            .formatted(count, ROWS, parts, GROUP_ROWS));
+    for (String query :
+        List.of(
+            "SELECT part, count(*), sum(id), sum(pair[1]), count(gaps) FROM %s GROUP BY 1 ORDER BY 1",
+            "SELECT city, count(*), max(code) FROM %s WHERE id > 9000 GROUP BY 1 ORDER BY 2, 3",
+            "SELECT count(*) FROM %s WHERE id %% 50 = 0 AND city <> 'Zug'",
+            "SELECT count(*) FROM %s WHERE id < 0",
+            "SELECT id FROM %s ORDER BY code DESC LIMIT 5")) {
+      String sql = query.formatted("'" + parts + "/*/*.parquet'");
+      assertEquals(rows(theirs, sql), rows(ours, sql), sql);
+    }
+  }
+
+  @Test
+  void batchesThatShareALargeDictionaryAreGrouped() throws SQLException {
+    String shops = "'" + folder.resolve("shops.parquet") + "'";
+    theirs.execute(
+        "COPY (SELECT id, CASE WHEN id % 11 > 0 THEN 'shop ' || id * id % 4999 END AS shop FROM t) TO "
+            + shops
+            + " (ROW_GROUP_SIZE 20480, DICTIONARY_SIZE_LIMIT 5000)");
+    String sql = "SELECT shop, count(*), sum(id) FROM " + shops + " GROUP BY 1 ORDER BY min(id)";
+    assertEquals(rows(theirs, sql), rows(ours, sql));
+  }
+
   @Test
   void anErrorNamesTheRowOfTheFileBehindSkippedGroups() {
     String sql =

@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.storage.engine.read.ColumnRange;
 import java.time.ZoneId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A file whose rows can be read, any number of times. Immutable and thread-safe. */
 public interface ReadableFile extends FileTable {
@@ -26,5 +27,20 @@ public interface ReadableFile extends FileTable {
    */
   default FileCursor read(int[] fields, List<ColumnRange> ranges, ZoneId zone) {
     return read(fields, zone);
+  }
+
+  /** Whether {@link #split} divides the rows. */
+  default boolean splits() {
+    return false;
+  }
+
+  /**
+   * Reads the same rows as {@link #read(int[], List, ZoneId)} in parts. The caller closes them.
+   *
+   * @param most how many parts are useful
+   * @return null unless the files {@linkplain #splits split}
+   */
+  default @Nullable FileParts split(int[] fields, List<ColumnRange> ranges, ZoneId zone, int most) {
+    return null;
   }
 }

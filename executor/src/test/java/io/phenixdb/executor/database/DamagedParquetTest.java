@@ -14,6 +14,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -78,6 +79,12 @@ class DamagedParquetTest {
   @Test
   void aPageThatBecomesLongerThanItSaysIsRefused() {
     assertState(SqlState.BAD_COPY_FILE_FORMAT, () -> copy(with(UNCOMPRESSED_SIZE + 1, 0x01)));
+  }
+
+  @Test
+  void aChunkOfAnotherColumnIsRefused() {
+    int path = new String(whole, StandardCharsets.ISO_8859_1).lastIndexOf("name", CODEC);
+    assertState(SqlState.BAD_COPY_FILE_FORMAT, () -> copy(with(path, 'g')));
   }
 
   @Test

@@ -94,6 +94,35 @@ class ParquetCopyTest {
   }
 
   @Test
+  void aRepeatedQueryFollowsItsFiles() throws IOException {
+    String query = "SELECT * FROM '" + file("part*.parquet") + "'";
+    run(session, "COPY (SELECT 1 AS a) TO '" + file("part1.parquet") + "'");
+    assertEquals(List.of(List.of(1)), rows(session, query));
+    assertEquals(List.of(List.of(1)), rows(session, query));
+    run(session, "COPY (SELECT 2 AS a) TO '" + file("part2.parquet") + "'");
+    assertEquals(List.of(List.of(1), List.of(2)), rows(session, query));
+    Files.delete(folder.resolve("part2.parquet"));
+    run(session, "COPY (SELECT 'x' AS b, 3 AS c) TO '" + file("part1.parquet") + "'");
+    assertEquals(List.of(List.of("x", 3)), rows(session, query));
+    Files.delete(folder.resolve("part1.parquet"));
+    assertState(SqlState.UNDEFINED_FILE, () -> rows(session, query));
+  }
+
+  @Test
+  void aRepeatedQueryFollowsThePrivilegeToReadFiles() {
+    String query = "SELECT * FROM '" + file("secret.parquet") + "'";
+    run(session, "COPY (SELECT 1 AS a) TO '" + file("secret.parquet") + "'");
+    run(session, "CREATE ROLE analyst");
+    run(session, "GRANT pg_read_server_files TO analyst");
+    run(session, "SET ROLE analyst");
+    assertEquals(1, value(session, query));
+    run(session, "RESET ROLE");
+    run(session, "REVOKE pg_read_server_files FROM analyst");
+    run(session, "SET ROLE analyst");
+    assertState(SqlState.INSUFFICIENT_PRIVILEGE, () -> value(session, query));
+  }
+
+  @Test
   void aColumnMayHaveADotInItsName() {
     run(
         session,

@@ -8,6 +8,7 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.SessionFacts;
+import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.FileReads;
@@ -29,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans of queries and modifications, keyed by text, user, search path, the settings that planning
  * reads, and the versions of the statistics and the Java functions. A plan is invalidated when one
- * of its catalog lookups has another result, or when the size of a table that it reads changes by
- * an order of magnitude. Statements that differ only in literals share the plans of their template.
- * Thread-safe.
+ * of its catalog lookups has another result, when one of its files changes, or when the size of a
+ * table that it reads changes by an order of magnitude. Statements that differ only in literals
+ * share the plans of their template. Thread-safe.
  */
 public final class PlanCache {
   private static final int CAPACITY = 2_000;
@@ -101,9 +102,13 @@ public final class PlanCache {
 
   /** A plan, and the magnitudes of the tables that it was chosen by. */
   private record Cached(
-      PlannedStatement statement, Map<Long, Integer> magnitudes, Lookups reads, Turns renewal) {
+      PlannedStatement statement,
+      Map<Long, Integer> magnitudes,
+      Lookups reads,
+      List<FileTable> files,
+      Turns renewal) {
     boolean holdsIn(PlanningContext context) {
-      return reads.holdIn(context) && stillFits(magnitudes, context);
+      return reads.holdIn(context) && stillFits(magnitudes, context) && areCurrent(files);
     }
   }
 
@@ -185,8 +190,9 @@ public final class PlanCache {
     var computed = context.recording(planning);
     PlannedStatement planned = computed.value();
     PhysicalPlan plan = PlannedStatement.physicalPlan(planned);
+    List<FileTable> files = plan == null ? List.of() : FileReads.of(plan);
     if (plan != null
-        && !FileReads.in(plan)
+        && areCurrent(files)
         && (context.catalog().servers().isEmpty() || !ForeignReads.in(plan))) {
       plans.put(
           key,
@@ -194,9 +200,14 @@ public final class PlanCache {
               computed.value(),
               magnitudes(planned, context),
               Lookups.of(computed.reads(), context.session(), checks),
+              files,
               new Turns()));
     }
     return planned;
+  }
+
+  private static boolean areCurrent(List<FileTable> files) {
+    return files.stream().allMatch(FileTable::isCurrent);
   }
 
   private static boolean stillFits(Map<Long, Integer> magnitudes, PlanningContext context) {

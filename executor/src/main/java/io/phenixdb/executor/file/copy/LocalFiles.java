@@ -5,6 +5,7 @@ import io.phenixdb.executor.file.FileFormat;
 import io.phenixdb.executor.file.FileNames;
 import io.phenixdb.executor.file.ReadableFile;
 import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileRequest;
 import io.phenixdb.planner.catalog.file.FileTable;
@@ -24,11 +25,44 @@ import java.util.List;
 public final class LocalFiles implements FileTables {
   private static final int KEPT = 50;
 
+  /** A plan holds the names and columns of each file, and with many files planning is cheap. */
+  private static final int MAX_FILES_OF_KEPT_PLAN = 100;
+
   private final Cache<Key, ReadableFile> known = Caches.builder().maximumSize(KEPT).build();
 
   private record Key(FileRequest request, List<Version> versions) {}
 
-  private record Version(Path path, long sizeBytes, FileTime changed) {}
+  /** What changes with a file. */
+  record Version(Path path, long sizeBytes, FileTime changed) {}
+
+  /** The files of a request, as they were when a statement was planned. */
+  record Found(ReadableFile table, FileRequest request, List<Version> versions)
+      implements FileTable {
+    @Override
+    public String description() {
+      return table.description();
+    }
+
+    @Override
+    public List<FileColumn> columns() {
+      return table.columns();
+    }
+
+    @Override
+    public double rows() {
+      return table.rows();
+    }
+
+    @Override
+    public boolean isCurrent() {
+      try {
+        return versions.size() <= MAX_FILES_OF_KEPT_PLAN
+            && versions.equals(versionsOf(FileNames.find(request.names())));
+      } catch (DatabaseException missing) {
+        return false; // Planning again reports it, unless privileges fail first.
+      }
+    }
+  }
 
   @Override
   public boolean hasFormat(String name) {
@@ -41,16 +75,21 @@ public final class LocalFiles implements FileTables {
     if (files.isEmpty()) {
       throw new DatabaseException(SqlState.UNDEFINED_FILE, "no file was named");
     }
+    List<Version> versions = versionsOf(files);
     ReadableFile table =
-        read(files, request.without(FileOption.FILE_NAME).without(FileOption.HIVE_PARTITIONING));
+        read(
+            files,
+            versions,
+            request.without(FileOption.FILE_NAME).without(FileOption.HIVE_PARTITIONING));
     if (request.options().flag(FileOption.FILE_NAME, false)) {
       table = PathColumns.add(table, List.of(PathColumns.FILE_NAME));
     }
-    return PathColumns.add(table, HivePartitions.columns(files, table, request.options()));
+    table = PathColumns.add(table, HivePartitions.columns(files, table, request.options()));
+    return new Found(table, request, versions);
   }
 
-  private ReadableFile read(List<SourceFile> files, FileRequest request) {
-    Key key = new Key(request, files.stream().map(LocalFiles::version).toList());
+  private ReadableFile read(List<SourceFile> files, List<Version> versions, FileRequest request) {
+    Key key = new Key(request, versions);
     FileFormat format =
         request.format().isEmpty()
             ? FileFormats.of(files.getFirst())
@@ -64,7 +103,11 @@ public final class LocalFiles implements FileTables {
     return found;
   }
 
-  /** What changes with a file; 58P01 when there is none. */
+  private static List<Version> versionsOf(List<SourceFile> files) {
+    return files.stream().map(LocalFiles::version).toList();
+  }
+
+  /** 58P01 when there is no such file. */
   private static Version version(SourceFile file) {
     BasicFileAttributes attributes = file.attributes();
     if (!attributes.isRegularFile()) {

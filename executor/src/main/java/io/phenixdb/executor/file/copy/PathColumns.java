@@ -1,6 +1,7 @@
 package io.phenixdb.executor.file.copy;
 
 import io.phenixdb.executor.file.FileCursor;
+import io.phenixdb.executor.file.FileParts;
 import io.phenixdb.executor.file.ReadableFile;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.session.conversion.JavaValues;
@@ -52,12 +53,49 @@ record PathColumns(ReadableFile files, List<Column> added) implements ReadableFi
 
   @Override
   public FileCursor read(int[] fields, List<ColumnRange> ranges, ZoneId zone) {
+    return widened(files.read(stored(fields), stored(ranges), zone), fields, zone);
+  }
+
+  @Override
+  public boolean splits() {
+    return files.splits();
+  }
+
+  @Override
+  public @Nullable FileParts split(int[] fields, List<ColumnRange> ranges, ZoneId zone, int most) {
+    FileParts parts = files.split(stored(fields), stored(ranges), zone, most);
+    if (parts == null) {
+      return null;
+    }
+    return new FileParts() {
+      @Override
+      public int count() {
+        return parts.count();
+      }
+
+      @Override
+      public FileCursor open(int part) {
+        return widened(parts.open(part), fields, zone);
+      }
+
+      @Override
+      public void close() {
+        parts.close();
+      }
+    };
+  }
+
+  private int[] stored(int[] fields) {
     int stored = files.columns().size();
-    FileCursor rows =
-        files.read(
-            Arrays.stream(fields).filter(f -> f < stored).toArray(),
-            ranges.stream().filter(range -> range.column() < stored).toList(),
-            zone);
+    return Arrays.stream(fields).filter(field -> field < stored).toArray();
+  }
+
+  private List<ColumnRange> stored(List<ColumnRange> ranges) {
+    int stored = files.columns().size();
+    return ranges.stream().filter(range -> range.column() < stored).toList();
+  }
+
+  private FileCursor widened(FileCursor rows, int[] fields, ZoneId zone) {
     JavaValues values = new JavaValues(zone);
     return new FileCursor() {
       @Override

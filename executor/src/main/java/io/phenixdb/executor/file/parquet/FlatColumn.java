@@ -1,15 +1,13 @@
 package io.phenixdb.executor.file.parquet;
 
-import dev.hardwood.Validity;
 import dev.hardwood.metadata.LogicalType;
 import dev.hardwood.metadata.PhysicalType;
 import dev.hardwood.metadata.RepetitionType;
 import dev.hardwood.metadata.Statistics;
-import dev.hardwood.reader.BinaryDictionary;
-import dev.hardwood.reader.BinaryValues;
-import dev.hardwood.reader.ColumnReader;
 import dev.hardwood.schema.SchemaNode;
+import io.phenixdb.executor.file.page.StoredRows;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -18,11 +16,13 @@ import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.BoundOrder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.table.segment.ZoneMap;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -30,10 +30,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the library's arrays for a field that is not nested into columns. Plain numbers and ASCII
- * text are copied, and other values are converted one by one. Confined to one thread.
+ * Turns the stored values of a field that is not nested into columns. Plain numbers and ASCII text
+ * stay as they are, and other values are converted one by one. A dictionary is converted once.
+ * Confined to one thread.
  */
 final class FlatColumn {
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+  private static final long LOW_BITS = 0x0101010101010101L;
+  private static final long HIGH_BITS = 0x8080808080808080L;
+
+  /** Batches share a dictionary up to this size. Each of them keeps all of it in memory. */
+  private static final int MAX_SHARED_ENTRIES = 16 * Batch.TARGET_ROWS;
+
   private final ParquetField field;
   private final PhysicalType physical;
   private final @Nullable PlainNumbers numbers;
@@ -41,10 +50,10 @@ final class FlatColumn {
   /** Whether the column has the type that the field has by itself. */
   private final boolean ownType;
 
-  private @Nullable BinaryDictionary dictionary;
+  private @Nullable ColumnVector dictionary;
 
-  /** The values of {@link #dictionary}, or null if its rows are converted one by one. */
-  private @Nullable BytesColumn entries;
+  /** The values of {@link #dictionary}, or null if one of them does not fit the column. */
+  private @Nullable ColumnVector entries;
 
   private FlatColumn(ParquetField field, SchemaNode.PrimitiveNode node) {
     this.field = field;
@@ -53,23 +62,21 @@ final class FlatColumn {
     this.ownType = field.shape().type().equals(field.type());
   }
 
-  /** Returns null for a nested field, and for FLOAT16, whose bytes the library's arrays lack. */
+  /** Returns null for a nested field. */
   static @Nullable FlatColumn of(ParquetField field) {
     return field.node() instanceof SchemaNode.PrimitiveNode node
             && node.repetitionType() != RepetitionType.REPEATED
-            && !(node.logicalType() instanceof LogicalType.Float16Type)
         ? new FlatColumn(field, node)
         : null;
   }
 
-  /** The name by which the library selects the field. */
-  String name() {
-    return field.node().name();
+  SchemaNode.PrimitiveNode node() {
+    return (SchemaNode.PrimitiveNode) field.node();
   }
 
   /** The position of the field's chunk in a row group. */
   int chunk() {
-    return ((SchemaNode.PrimitiveNode) field.node()).columnIndex();
+    return node().columnIndex();
   }
 
   /**
@@ -108,165 +115,167 @@ final class FlatColumn {
 
   private boolean isText() {
     return field.type().equals(DataType.VARCHAR)
-        && ((SchemaNode.PrimitiveNode) field.node()).logicalType() instanceof LogicalType.StringType
+        && node().logicalType() instanceof LogicalType.StringType
         && isBinary();
   }
 
-  /** Returns how many of some rows fit into a number of bytes; at least one does. */
-  int fitting(ColumnReader reader, int from, int count, long bytes) {
-    if (physical != PhysicalType.BYTE_ARRAY) {
-      return count;
+  /**
+   * Converts some rows.
+   *
+   * @param row the position in the file of the first one
+   */
+  @SuppressWarnings("ReferenceEquality")
+  ColumnVector read(StoredRows stored, long row) throws IOException {
+    int[] codes = stored.codes();
+    if (codes == null) {
+      return convert(stored.values(), row);
     }
-    BinaryValues values = reader.getBinaryValues();
-    int rows = 0;
-    for (long total = 0; rows < count && total < bytes; rows++) {
-      total += values.length(from + rows);
+    if (stored.values() != dictionary) {
+      dictionary = stored.values();
+      entries = entries(dictionary);
     }
-    return rows;
+    return entries == null
+        ? convert(lookUp(stored.values(), codes, stored.nulls()), row)
+        : lookUp(entries, codes, stored.nulls());
   }
 
-  /**
-   * Converts some rows of the library's current batch.
-   *
-   * @param row the position in the file of the row {@code from}
-   */
-  ColumnVector read(ColumnReader reader, int from, int count, long row) throws IOException {
-    long[] nulls = nulls(reader.getLeafValidity(), from, count);
-    if (numbers != null) {
-      long[] values = storedNumbers(reader, from, count);
+  private @Nullable ColumnVector entries(ColumnVector stored) throws IOException {
+    try {
+      return convert(
+          stored instanceof LongColumn longs
+              ? new LongColumn(longs.type(), longs.values().clone(), null, longs.size())
+              : stored,
+          0);
+    } catch (DatabaseException unfit) {
+      return null; // If a row has that entry, its own conversion fails and names the row.
+    }
+  }
+
+  /** The entries of a dictionary at some codes, which it may overwrite. */
+  private static ColumnVector lookUp(ColumnVector known, int[] codes, long @Nullable [] nulls) {
+    int count = codes.length;
+    if (known instanceof LongColumn longs && !known.mayHaveNulls()) {
+      long[] from = longs.values();
+      long[] values = new long[count];
       for (int i = 0; i < count; i++) {
-        if (numbers.contains(values[i])) {
-          values[i] = numbers.convert(values[i]);
-        } else if (NullBits.isNull(nulls, i)) {
-          values[i] = 0;
-        } else {
-          values[i] =
-              (Long) Objects.requireNonNull(field.convert(stored(reader, from + i), row + i));
-        }
+        values[i] = from[codes[i]];
       }
-      return new LongColumn(field.type(), values, nulls, count);
-    }
-    if (ownType && physical == PhysicalType.DOUBLE) {
-      double[] values = Arrays.copyOfRange(reader.getDoubles(), from, from + count);
-      return new DoubleColumn(field.type(), values, nulls, count);
-    }
-    if (ownType && physical == PhysicalType.FLOAT) {
-      float[] floats = reader.getFloats();
-      double[] values = new double[count];
-      Arrays.setAll(values, i -> floats[from + i]);
-      return new DoubleColumn(field.type(), values, nulls, count);
-    }
-    if (entries(reader) instanceof BytesColumn known) {
-      int[] codes = Arrays.copyOfRange(reader.getDictionaryIds(), from, from + count);
       for (int i = 0; (i = NullBits.next(nulls, i, count)) < count; i++) {
-        codes[i] = 0;
+        values[i] = 0;
       }
-      return BytesColumn.coded(field.type(), known, codes, nulls, count);
+      return LongColumn.bounded(known.type(), values, nulls, count, longs.magnitudeBits());
     }
-    BinaryValues texts = isText() ? reader.getBinaryValues() : null;
+    if (known instanceof BytesColumn texts
+        && !known.mayHaveNulls()
+        && known.size() <= MAX_SHARED_ENTRIES) {
+      return BytesColumn.coded(known.type(), texts, codes, nulls, count);
+    }
+    for (int i = 0; (i = NullBits.next(nulls, i, count)) < count; i++) {
+      codes[i] = -1;
+    }
+    return known.gather(codes, count);
+  }
+
+  /** Converts stored values, whose array of numbers it may overwrite. */
+  private ColumnVector convert(ColumnVector stored, long row) throws IOException {
+    int count = stored.size();
+    if (numbers != null) {
+      return new LongColumn(field.type(), toNumbers(numbers, stored, row), stored.nulls(), count);
+    }
+    if (ownType && (physical == PhysicalType.DOUBLE || physical == PhysicalType.FLOAT)) {
+      return new DoubleColumn(field.type(), toDoubles((LongColumn) stored), stored.nulls(), count);
+    }
+    BytesColumn texts = isText() ? (BytesColumn) stored : null;
+    if (texts != null && isAscii(texts.bytes(), texts.start(0), texts.start(count))) {
+      return texts.withType(field.type());
+    }
+    // Any long fits a decimal that is too wide for plain numbers.
+    boolean decimals = ownType && field.type().kind() == TypeKind.DECIMAL;
+    byte[] wide = new byte[Decimals.WIDE_BYTES];
     ColumnBuilder column = new ColumnBuilder(field.type(), count);
     for (int i = 0; i < count; i++) {
-      int at = from + i;
-      if (NullBits.isNull(nulls, i)) {
+      long unscaled = decimals ? number(stored, i) : StoredNumbers.NONE;
+      if (stored.isNull(i)) {
         column.appendNull();
-      } else if (texts != null && isAscii(texts.buffer(at), texts.start(at), texts.end(at))) {
-        column.appendBytes(texts.buffer(at), texts.start(at), texts.length(at));
+      } else if (texts != null && isAscii(texts.bytes(), texts.start(i), texts.start(i + 1))) {
+        column.appendBytes(texts.bytes(), texts.start(i), texts.length(i));
+      } else if (unscaled != StoredNumbers.NONE) {
+        Decimals.writeWide(unscaled, wide);
+        column.appendBytes(wide, 0, wide.length);
       } else {
-        BoxedValues.append(column, field.convert(stored(reader, at), row + i));
+        BoxedValues.append(column, field.convert(boxed(stored, i), row + i));
       }
     }
     return column.build();
   }
 
-  private static long @Nullable [] nulls(Validity validity, int from, int count) {
-    if (!validity.hasNulls()) {
-      return null;
+  private long[] toNumbers(PlainNumbers plain, ColumnVector stored, long row) throws IOException {
+    int count = stored.size();
+    long[] values = stored instanceof LongColumn longs ? longs.values() : new long[count];
+    if (stored instanceof BytesColumn) {
+      Arrays.setAll(values, i -> stored.isNull(i) ? 0 : number(stored, i));
     }
-    long[] nulls = new long[NullBits.words(count)];
+    if (plain.leavesUnchanged(values, count)) {
+      return values;
+    }
     for (int i = 0; i < count; i++) {
-      nulls[i >> 6] |= (validity.isNull(from + i) ? 1L : 0) << i;
-    }
-    return nulls;
-  }
-
-  private long[] storedNumbers(ColumnReader reader, int from, int count) {
-    if (physical == PhysicalType.INT64) {
-      return Arrays.copyOfRange(reader.getLongs(), from, from + count);
-    }
-    long[] values = new long[count];
-    if (physical == PhysicalType.INT32) {
-      int[] ints = reader.getInts();
-      for (int i = 0; i < count; i++) {
-        values[i] = ints[from + i];
-      }
-    } else if (physical == PhysicalType.BOOLEAN) {
-      boolean[] truths = reader.getBooleans();
-      Arrays.setAll(values, i -> truths[from + i] ? 1 : 0);
-    } else {
-      BinaryValues decimals = reader.getBinaryValues();
-      Arrays.setAll(values, i -> bigEndian(decimals, from + i));
+      values[i] =
+          plain.contains(values[i])
+              ? plain.convert(values[i])
+              : (Long) Objects.requireNonNull(field.convert(boxed(stored, i), row + i));
     }
     return values;
   }
 
-  /** Bytes that a long cannot hold give a number that no decimal of 18 digits has. */
-  private static long bigEndian(BinaryValues values, int index) {
-    int length = values.length(index);
-    if (length < 1 || length > Long.BYTES) {
-      return Long.MIN_VALUE;
+  /** A decimal or an INT96 in bytes as a long, or {@link StoredNumbers#NONE}. */
+  private long number(ColumnVector stored, int index) {
+    if (!(stored instanceof BytesColumn values)) {
+      return StoredNumbers.NONE;
     }
-    byte[] bytes = values.buffer(index);
-    int start = values.start(index);
-    long number = bytes[start];
-    for (int i = 1; i < length; i++) {
-      number = (number << Byte.SIZE) | Byte.toUnsignedLong(bytes[start + i]);
-    }
-    return number;
+    return physical == PhysicalType.INT96
+        ? StoredNumbers.micros(values.bytes(), values.start(index))
+        : StoredNumbers.unscaled(values.bytes(), values.start(index), values.length(index));
   }
 
-  private Object stored(ColumnReader reader, int index) {
+  private double[] toDoubles(LongColumn stored) {
+    long[] bits = stored.values();
+    double[] values = new double[stored.size()];
+    if (physical == PhysicalType.DOUBLE) {
+      for (int i = 0; i < values.length; i++) {
+        values[i] = Double.longBitsToDouble(bits[i]);
+      }
+    } else {
+      for (int i = 0; i < values.length; i++) {
+        values[i] = Float.intBitsToFloat((int) bits[i]);
+      }
+    }
+    return values;
+  }
+
+  /** A stored value in the class that the library's rows give it. */
+  private Object boxed(ColumnVector stored, int index) {
+    long bits = stored instanceof LongColumn longs ? longs.get(index) : 0;
     return switch (physical) {
-      case BOOLEAN -> (Object) reader.getBooleans()[index];
-      case INT32 -> (Object) reader.getInts()[index];
-      case INT64 -> (Object) reader.getLongs()[index];
-      case FLOAT -> (Object) reader.getFloats()[index];
-      case DOUBLE -> (Object) reader.getDoubles()[index];
-      case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 -> reader.getBinaryValues().getBinary(index);
+      case BOOLEAN -> (Object) (bits != 0);
+      case INT32 -> (Object) (int) bits;
+      case INT64 -> (Object) bits;
+      case FLOAT -> (Object) Float.intBitsToFloat((int) bits);
+      case DOUBLE -> (Object) Double.longBitsToDouble(bits);
+      case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 -> ((BytesColumn) stored).get(index);
     };
   }
 
   /** A zero byte does not count, because text cannot hold it. */
   private static boolean isAscii(byte[] bytes, int start, int end) {
-    int signs = 0;
-    for (int i = start; i < end; i++) {
-      signs |= bytes[i] - 1;
+    long signs = 0;
+    int at = start;
+    for (; at <= end - Long.BYTES; at += Long.BYTES) {
+      long word = (long) WORDS.get(bytes, at);
+      signs |= word | (word - LOW_BITS);
     }
-    return signs >= 0;
-  }
-
-  /** The converted dictionary of the current batch, if it has a small one. */
-  private @Nullable BytesColumn entries(ColumnReader reader) throws IOException {
-    BinaryDictionary current =
-        isBinary() && field.type().layout() == Layout.BYTES ? reader.getBinaryDictionary() : null;
-    if (!Objects.equals(current, dictionary)) {
-      dictionary = current;
-      entries = current == null ? null : converted(current);
+    for (; at < end; at++) {
+      signs |= bytes[at] - 1L;
     }
-    return entries;
-  }
-
-  private @Nullable BytesColumn converted(BinaryDictionary stored) throws IOException {
-    if (stored.size() == 0 || stored.size() > Batch.TARGET_ROWS) {
-      return null;
-    }
-    ColumnBuilder column = new ColumnBuilder(field.type(), stored.size());
-    try {
-      for (int i = 0; i < stored.size(); i++) {
-        BoxedValues.append(column, field.convert(stored.getBinary(i), 0));
-      }
-    } catch (DatabaseException unfit) {
-      return null; // If a row has that entry, its own conversion fails and names the row.
-    }
-    return (BytesColumn) column.build();
+    return (signs & HIGH_BITS) == 0;
   }
 }

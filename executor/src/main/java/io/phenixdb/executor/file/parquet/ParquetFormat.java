@@ -1,7 +1,5 @@
 package io.phenixdb.executor.file.parquet;
 
-import dev.hardwood.InputFile;
-import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.schema.SchemaNode;
 import io.phenixdb.executor.file.ColumnNames;
 import io.phenixdb.executor.file.FileFormat;
@@ -16,9 +14,6 @@ import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.kernel.VectorModule;
-import io.phenixdb.storage.runtime.memory.JdkModules;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.ZoneId;
@@ -52,8 +47,8 @@ public final class ParquetFormat implements FileFormat {
     List<List<String>> names = new ArrayList<>();
     double rows = 0;
     for (SourceFile file : files) {
-      try (ParquetFileReader reader = open(file)) {
-        List<SchemaNode> fields = reader.getFileSchema().getRootNode().children();
+      try (ParquetFile opened = ParquetFile.open(file)) {
+        List<SchemaNode> fields = opened.fields();
         List<String> found = ColumnNames.of(fields.stream().map(SchemaNode::name).toList());
         for (int i = 0; i < fields.size(); i++) {
           String name = found.get(i);
@@ -63,7 +58,7 @@ public final class ParquetFormat implements FileFormat {
               (known, next) -> widened(known, next, file));
         }
         names.add(found);
-        rows += PageChain.rows(reader.getFileMetaData());
+        rows += opened.rows();
       } catch (IOException | RuntimeException e) {
         throw damaged(file, e);
       }
@@ -121,29 +116,8 @@ public final class ParquetFormat implements FileFormat {
     }
   }
 
-  /** Opens a file whose pages fit together; 22P04 for one whose pages do not. */
-  public static ParquetFileReader open(SourceFile file) throws IOException {
-    if (!JdkModules.HAS_FLIGHT_RECORDER) { // The library's events extend its classes.
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "reading a Parquet file needs the module jdk.jfr; add it to this Java runtime");
-    }
-    boolean unusedSimd = VectorModule.load(); // the library uses it if it is there by now
-    InputFile input = new CopyingInputFile(file);
-    Closeable opened = input;
-    try {
-      ParquetFileReader reader = ParquetFileReader.open(input);
-      opened = reader::close;
-      PageChain.check(input, reader.getFileMetaData());
-      return reader;
-    } catch (IOException | RuntimeException e) {
-      opened.close();
-      throw e;
-    }
-  }
-
   /** The error of a file that the library cannot read; it tells of damage by many exceptions. */
-  public static DatabaseException damaged(SourceFile file, Exception e) {
+  static DatabaseException damaged(SourceFile file, Exception e) {
     if (e instanceof DatabaseException known) {
       return known;
     }

@@ -31,7 +31,6 @@ import java.util.UUID;
  */
 final class ParquetScalars {
   private static final int UNSIGNED_LONG_DIGITS = 20;
-  private static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   /** Converts a stored value to one that {@code ValueConversion} and {@link ParquetValues} take. */
@@ -174,7 +173,9 @@ final class ParquetScalars {
   private static Instant int96(Object stored) {
     ByteBuffer bytes = littleEndian(stored);
     long nanos = bytes.getLong();
-    long micros = (bytes.getInt() - JULIAN_DAY_OF_EPOCH) * DateTimes.MICROS_PER_DAY + nanos / 1000;
+    long micros =
+        (bytes.getInt() - StoredNumbers.JULIAN_DAY_OF_EPOCH) * DateTimes.MICROS_PER_DAY
+            + nanos / 1000;
     return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).plusNanos(nanos % 1000);
   }
 

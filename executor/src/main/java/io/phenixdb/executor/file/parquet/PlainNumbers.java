@@ -45,7 +45,12 @@ record PlainNumbers(long least, long most, long factor, long divisor) {
     }
     long day = DateTimes.MICROS_PER_DAY;
     return switch (node.logicalType()) {
-      case null -> node.type() == PhysicalType.BOOLEAN ? unchanged(0, 1) : null;
+      case null ->
+          switch (node.type()) {
+            case BOOLEAN -> unchanged(0, 1);
+            case INT96 -> unchanged(FIRST_DAY * day, LAST_DAY * day);
+            default -> null;
+          };
       case LogicalType.DecimalType decimal -> {
         long most = Math.powExact(10L, decimal.precision()) - 1;
         yield unchanged(-most, most);
@@ -72,6 +77,24 @@ record PlainNumbers(long least, long most, long factor, long divisor) {
           new PlainNumbers(
               Math.max(least, -widest) * THOUSAND, Math.min(most, widest) * THOUSAND, 1, THOUSAND);
     };
+  }
+
+  /**
+   * Whether some numbers are all plain and need no change of unit. It may be false for numbers near
+   * the ends of a long.
+   */
+  boolean leavesUnchanged(long[] stored, int count) {
+    if (factor != 1 || divisor != 1) {
+      return false;
+    }
+    if (least == Long.MIN_VALUE && most == Long.MAX_VALUE) {
+      return true;
+    }
+    long signs = 0;
+    for (int i = 0; i < count; i++) {
+      signs |= (stored[i] - least) | (most - stored[i]);
+    }
+    return signs >= 0;
   }
 
   boolean contains(long stored) {

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param end the position behind the last row
  */
-record RowRun(long start, long end) {
+record RowRun(long start, long end, List<RowGroup> groups) {
   /**
-   * Returns the runs of the row groups whose statistics allow values in all ranges.
+   * Returns a run for each row group whose statistics allow values in all ranges.
    *
    * @param columns gives a range's column, or null if it is nested or not in the file
    */
@@ -30,12 +30,25 @@ record RowRun(long start, long end) {
       if (end > start
           && ranges.stream()
               .allMatch(range -> mayMatch(metadata, group, range, columns.apply(range.column())))) {
-        boolean continues = !runs.isEmpty() && runs.getLast().end() == start;
-        runs.add(new RowRun(continues ? runs.removeLast().start() : start, end));
+        runs.add(new RowRun(start, end, List.of(group)));
       }
       start = end;
     }
     return runs;
+  }
+
+  /** Joins the runs that follow each other without a gap. */
+  static List<RowRun> joined(List<RowRun> runs) {
+    List<RowRun> joined = new ArrayList<>();
+    for (int from = 0, to = 1; from < runs.size(); to++) {
+      if (to == runs.size() || runs.get(to).start != runs.get(to - 1).end) {
+        List<RowGroup> groups =
+            runs.subList(from, to).stream().flatMap(run -> run.groups.stream()).toList();
+        joined.add(new RowRun(runs.get(from).start, runs.get(to - 1).end, groups));
+        from = to;
+      }
+    }
+    return joined;
   }
 
   private static boolean mayMatch(

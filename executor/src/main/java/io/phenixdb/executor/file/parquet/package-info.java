@@ -1,7 +1,8 @@
 /**
- * Apache Parquet. Reading: a library decodes, {@code ParquetFormat} gives columns, types and rows.
- * Writing: flat columns and lists, plainly encoded, compressed with Zstandard. Source: the format's
- * own specification, parquet.thrift of Apache Parquet 2.
+ * Apache Parquet. Reading: {@code ParquetFormat} gives columns, types and rows. The package {@code
+ * page} decodes flat fields, and a library reads the footer and nested fields. Writing: flat
+ * columns and lists, plainly encoded, compressed with Zstandard. Source: the format's own
+ * specification, parquet.thrift of Apache Parquet 2.
  *
  * <p>The format's own Java library needs Hadoop. Hardwood has no dependencies.
  *

@@ -16,4 +16,9 @@ public interface FileTable {
 
   /** An estimate of the number of rows. */
   double rows();
+
+  /** Whether a plan of it may be kept: its names still mean the same, unchanged files. */
+  default boolean isCurrent() {
+    return false;
+  }
 }

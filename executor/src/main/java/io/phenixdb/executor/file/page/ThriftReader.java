@@ -1,4 +1,4 @@
-package io.phenixdb.executor.file.parquet;
+package io.phenixdb.executor.file.page;
 
 import java.nio.ByteBuffer;
 import java.util.function.IntConsumer;
@@ -40,7 +40,7 @@ final class ThriftReader {
     }
     int number = 0;
     for (int header = in.get() & 0xFF; header != 0; header = in.get() & 0xFF) {
-      number = header >>> 4 == 0 ? (int) zigzag() : number + (header >>> 4);
+      number = header >>> 4 == 0 ? (int) signed(in) : number + (header >>> 4);
       type = header & 0xF;
       field.accept(number);
       if (type != 0) {
@@ -57,7 +57,7 @@ final class ThriftReader {
       throw new IllegalArgumentException("a field of type " + type + " is no number of 32 bits");
     }
     type = 0;
-    long value = zigzag();
+    long value = signed(in);
     if (value != (int) value) {
       throw new IllegalArgumentException(value + " has more than 32 bits");
     }
@@ -72,7 +72,8 @@ final class ThriftReader {
     return type == TRUE;
   }
 
-  private long zigzag() {
+  /** Reads a number in the zigzag encoding, whose lowest bit is the sign. */
+  static long signed(ByteBuffer in) {
     long bits = unsigned(in);
     return (bits >>> 1) ^ -(bits & 1);
   }

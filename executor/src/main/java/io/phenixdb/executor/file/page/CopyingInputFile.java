@@ -1,4 +1,4 @@
-package io.phenixdb.executor.file.parquet;
+package io.phenixdb.executor.file.page;
 
 import dev.hardwood.InputFile;
 import io.phenixdb.executor.file.SourceFile;
@@ -6,20 +6,25 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
 
 /**
  * A file whose ranges are copies. The library's own mapping lasts until a garbage collection, and
  * ours could end while one of the library's threads decompresses it in native code. Thread-safe.
  */
-final class CopyingInputFile implements InputFile {
+public final class CopyingInputFile implements InputFile {
   /** Larger ranges, which are whole column chunks, stay off the heap. */
   private static final int MAX_HEAP_BYTES = 1 << 18;
+
+  /** The JDK reads through a native buffer of the same size, which each thread keeps. */
+  private static final int MAX_READ_BYTES = 1 << 17;
 
   private final String name;
   private final SeekableByteChannel channel;
 
-  CopyingInputFile(SourceFile file) {
+  /** Opens a file. */
+  public CopyingInputFile(SourceFile file) {
     this.name = file.name();
     this.channel = file.channel();
   }
@@ -42,12 +47,23 @@ final class CopyingInputFile implements InputFile {
     return range.flip();
   }
 
-  private synchronized void fill(ByteBuffer range, long offset) throws IOException {
-    channel.position(offset);
-    while (range.hasRemaining()) {
-      if (channel.read(range) < 0) {
-        throw missing(offset, range.limit());
+  /** Fills a buffer from its beginning to its limit with the bytes at an offset. */
+  void fill(ByteBuffer range, long offset) throws IOException {
+    int length = range.limit();
+    while (range.position() < length) {
+      range.limit(range.position() + Math.min(length - range.position(), MAX_READ_BYTES));
+      if (read(range, offset + range.position()) < 0) {
+        throw missing(offset, length);
       }
+    }
+  }
+
+  private int read(ByteBuffer range, long offset) throws IOException {
+    if (channel instanceof FileChannel file) {
+      return file.read(range, offset);
+    }
+    synchronized (this) {
+      return channel.position(offset).read(range);
     }
   }
 
