@@ -102,10 +102,8 @@ public final class PerValueEvaluator implements Evaluator {
       Arrays.setAll(positions, i -> i < size ? i : -1);
       values = values.gather(positions, size + 1);
     }
-    ColumnVector[] columns = new ColumnVector[column + 1];
-    Arrays.fill(columns, values); // the others are not read
     try {
-      ColumnVector results = expression.evaluate(Batch.of(values.size(), columns), context);
+      ColumnVector results = expression.evaluate(batchOf(values), context);
       // Filters read the values alone, so a NULL must be 0.
       return results instanceof LongColumn longs && longs.mayHaveNulls()
           ? Columns.computed(longs.type(), longs.values().clone(), longs)
@@ -137,7 +135,10 @@ public final class PerValueEvaluator implements Evaluator {
   public int filter(Batch input, int[] positions, int count, EvaluationContext context) {
     Results results = results(input, count, context);
     if (results == null) {
-      return expression.filter(input, positions, count, context);
+      BytesColumn texts = (BytesColumn) input.column(column);
+      return texts.dictionary() != null && count < input.size() / 2
+          ? filterGathered(texts, positions, count, context)
+          : expression.filter(input, positions, count, context);
     }
     long[] truths = results.truths();
     int[] codes = results.positions();
@@ -148,6 +149,24 @@ public final class PerValueEvaluator implements Evaluator {
       kept += (int) truths[codes[row]];
     }
     return kept;
+  }
+
+  /** Tests a copy of a few rows, because the expression would expand the codes of all rows. */
+  private int filterGathered(
+      BytesColumn texts, int[] positions, int count, EvaluationContext context) {
+    int[] passed = new int[count];
+    Arrays.setAll(passed, i -> i);
+    int kept = expression.filter(batchOf(texts.gather(positions, count)), passed, count, context);
+    for (int i = 0; i < kept; i++) {
+      positions[i] = positions[passed[i]];
+    }
+    return kept;
+  }
+
+  private Batch batchOf(BytesColumn values) {
+    ColumnVector[] columns = new ColumnVector[column + 1];
+    Arrays.fill(columns, values); // the others are not read
+    return Batch.of(values.size(), columns);
   }
 
   @Override

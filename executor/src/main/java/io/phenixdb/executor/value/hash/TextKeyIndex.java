@@ -6,6 +6,8 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An index of single byte strings, which are read in place. A string of up to {@value #SHORT} bytes
@@ -20,6 +22,9 @@ final class TextKeyIndex extends KeyIndex {
   /** A table with more keys is unlikely to stay in the processor's cache. */
   private static final int CACHED_KEYS = 4096;
 
+  /** The ids of a larger dictionary's entries would not stay in the processor's cache either. */
+  private static final int MAX_ENTRIES = 1 << 16;
+
   /** The highest byte of what stands for a longer string; a length otherwise. */
   private static final long LONGER = 0xFFL << 56;
 
@@ -31,6 +36,12 @@ final class TextKeyIndex extends KeyIndex {
 
   private int nullId = ABSENT;
 
+  /** The dictionary of the last rows that were added, or null. */
+  private @Nullable BytesColumn dictionary;
+
+  /** For each of its entries the id + 1, or 0; null until the dictionary comes a second time. */
+  private int @Nullable [] ofEntries;
+
   TextKeyIndex(boolean nullSafe) {
     this.nullSafe = nullSafe;
   }
@@ -38,6 +49,49 @@ final class TextKeyIndex extends KeyIndex {
   @Override
   void assignEach(ColumnVector[] columns, int rows, int[] ids, boolean insert) {
     BytesColumn column = (BytesColumn) columns[0];
+    if (insert && idsOfEntries(column.dictionary()) instanceof int[] known) {
+      addCoded(column, rows, ids, known);
+    } else {
+      assignFlat(column, rows, ids, insert);
+    }
+  }
+
+  /** The known ids of a dictionary that consecutive batches share, or null. */
+  @SuppressWarnings("ReferenceEquality")
+  private int @Nullable [] idsOfEntries(@Nullable BytesColumn current) {
+    if (current == null || current != dictionary) {
+      dictionary = current != null && current.size() <= MAX_ENTRIES ? current : null;
+      ofEntries = null;
+    } else if (ofEntries == null) {
+      ofEntries = new int[current.size()];
+    }
+    return ofEntries;
+  }
+
+  /** Adds rows without expanding them. Each entry of their dictionary is looked up once. */
+  private void addCoded(BytesColumn column, int rows, int[] ids, int[] known) {
+    BytesColumn entries = Objects.requireNonNull(column.dictionary());
+    boolean nullable = column.mayHaveNulls();
+    boolean padded = column.type().kind() == TypeKind.CHAR;
+    byte[] bytes = entries.bytes();
+    int[] offsets = entries.offsets();
+    int[] ofRows = column.codes();
+    for (int row = 0; row < rows; row++) {
+      int entry = ofRows[row];
+      if (nullable && column.isNull(row)) {
+        ids[row] = nullId(true);
+        continue;
+      }
+      if (known[entry] == 0) {
+        int start = offsets[entry];
+        int end = end(bytes, offsets, entry, padded);
+        known[entry] = id(code(bytes, start, end - start), bytes, start, end, true) + 1;
+      }
+      ids[row] = known[entry] - 1;
+    }
+  }
+
+  private void assignFlat(BytesColumn column, int rows, int[] ids, boolean insert) {
     boolean nullable = column.mayHaveNulls();
     boolean padded = column.type().kind() == TypeKind.CHAR;
     byte[] bytes = column.bytes();
@@ -157,6 +211,7 @@ final class TextKeyIndex extends KeyIndex {
 
   @Override
   public long sizeBytes() {
-    return slots.length * 4L + codes.length * 8L + arena.sizeBytes();
+    long known = ofEntries == null ? 0 : ofEntries.length;
+    return (slots.length + known) * 4L + codes.length * 8L + arena.sizeBytes();
   }
 }
