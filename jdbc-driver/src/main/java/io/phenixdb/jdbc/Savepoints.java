@@ -3,6 +3,7 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** The savepoints of a connection. Confined to its thread. */
@@ -11,6 +12,12 @@ final class Savepoints {
 
   private final PhenixConnection connection;
   private int count;
+
+  /**
+   * The numbers in the names of unnamed savepoints that were not released. A free number is used
+   * again, so that the database finds the plans of the same few statements.
+   */
+  private final BitSet numbers = new BitSet();
 
   Savepoints(PhenixConnection connection) {
     this.connection = connection;
@@ -22,8 +29,9 @@ final class Savepoints {
       throw SqlErrors.of("42602", "a savepoint needs a name");
     }
     connection.requireTransaction("a savepoint");
-    Handle savepoint = new Handle(++count, name);
+    Handle savepoint = new Handle(this, ++count, name, numbers.nextClearBit(1));
     connection.run("SAVEPOINT " + savepoint.quoted());
+    numbers.set(savepoint.number, name == null);
     return savepoint;
   }
 
@@ -38,28 +46,35 @@ final class Savepoints {
     Handle handle = own(savepoint);
     connection.run("RELEASE SAVEPOINT " + handle.quoted());
     handle.invalid = true;
+    if (handle.name == null) {
+      numbers.clear(handle.number);
+    }
   }
 
-  private static Handle own(Savepoint savepoint) throws SQLException {
-    if (!(savepoint instanceof Handle handle)) {
-      throw SqlErrors.of(INVALID, "the savepoint is another driver's");
+  private Handle own(Savepoint savepoint) throws SQLException {
+    if (!(savepoint instanceof Handle handle) || !handle.owner.equals(this)) {
+      throw SqlErrors.of(INVALID, "the savepoint is another connection's");
     }
     handle.requireValid();
     return handle;
   }
 
   private static final class Handle implements Savepoint {
+    private final Savepoints owner;
     private final int id;
     private final @Nullable String name;
+    private final int number;
     private boolean invalid;
 
-    Handle(int id, @Nullable String name) {
+    Handle(Savepoints owner, int id, @Nullable String name, int number) {
+      this.owner = owner;
+      this.number = number;
       this.id = id;
       this.name = name;
     }
 
     String quoted() {
-      return '"' + (name == null ? "jdbc_savepoint_" + id : name.replace("\"", "\"\"")) + '"';
+      return '"' + (name == null ? "jdbc_savepoint_" + number : name.replace("\"", "\"\"")) + '"';
     }
 
     void requireValid() throws SQLException {

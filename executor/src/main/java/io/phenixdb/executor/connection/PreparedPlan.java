@@ -182,7 +182,10 @@ record PreparedPlan(
         && (confirmation.recent() || isTransactionBoundary());
   }
 
-  /** The plans of BEGIN, COMMIT and ROLLBACK depend on no statistics, so they do not age. */
+  /**
+   * The plans of BEGIN, COMMIT, ROLLBACK and savepoints depend on no statistics, so they do not
+   * age.
+   */
   private boolean isTransactionBoundary() {
     return body instanceof CommandBody command && boundsTransaction(command.command());
   }
@@ -221,7 +224,10 @@ record PreparedPlan(
   private static boolean boundsTransaction(Command command) {
     return command instanceof Command.Begin
         || command instanceof Command.Commit
-        || command instanceof Command.Rollback;
+        || command instanceof Command.Rollback
+        || command instanceof Command.Savepoint
+        || command instanceof Command.ReleaseSavepoint
+        || command instanceof Command.RollbackToSavepoint;
   }
 
   /** Whether it must run with the right to write. */
