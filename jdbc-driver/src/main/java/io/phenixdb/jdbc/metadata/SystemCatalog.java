@@ -4,6 +4,7 @@ import io.phenixdb.jdbc.value.ResultColumns;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +32,15 @@ public final class SystemCatalog {
               + " NULLABLE:h CASE_SENSITIVE:b SEARCHABLE:h UNSIGNED_ATTRIBUTE:b"
               + " FIXED_PREC_SCALE:b AUTO_INCREMENT:b LOCAL_TYPE_NAME MINIMUM_SCALE:h"
               + " MAXIMUM_SCALE:h SQL_DATA_TYPE:i SQL_DATETIME_SUB:i NUM_PREC_RADIX:i");
+  private static final ResultColumns COLUMNS =
+      MetadataTable.columns(
+          "TABLE_CAT TABLE_SCHEM TABLE_NAME COLUMN_NAME DATA_TYPE:i TYPE_NAME COLUMN_SIZE:i"
+              + " BUFFER_LENGTH:i DECIMAL_DIGITS:i NUM_PREC_RADIX:i NULLABLE:i REMARKS COLUMN_DEF"
+              + " SQL_DATA_TYPE:i SQL_DATETIME_SUB:i CHAR_OCTET_LENGTH:i ORDINAL_POSITION:i"
+              + " IS_NULLABLE SCOPE_CATALOG SCOPE_SCHEMA SCOPE_TABLE SOURCE_DATA_TYPE:h"
+              + " IS_AUTOINCREMENT IS_GENERATEDCOLUMN");
+  private static final ResultColumns PRIMARY_KEYS =
+      MetadataTable.columns("TABLE_CAT TABLE_SCHEM TABLE_NAME COLUMN_NAME KEY_SEQ:h PK_NAME");
 
   private static final String KEY_COLUMNS =
       "PKTABLE_CAT PKTABLE_SCHEM PKTABLE_NAME PKCOLUMN_NAME FKTABLE_CAT FKTABLE_SCHEM FKTABLE_NAME"
@@ -39,6 +49,9 @@ public final class SystemCatalog {
   /** Only {@code getColumns} uses these names. */
   private static final Map<String, String> SERIAL_TYPES =
       Map.of("smallserial", "int2", "serial", "int4", "bigserial", "int8");
+
+  /** What {@link TypeCatalog} has read about the types of pg_catalog, which never change. */
+  final Map<Long, @Nullable Object[]> builtInTypes = new HashMap<>();
 
   private final Queries queries;
   private final String catalog;
@@ -201,14 +214,7 @@ public final class SystemCatalog {
         }
       }
     }
-    return new MetadataTable(
-        MetadataTable.columns(
-            "TABLE_CAT TABLE_SCHEM TABLE_NAME COLUMN_NAME DATA_TYPE:i TYPE_NAME COLUMN_SIZE:i"
-                + " BUFFER_LENGTH:i DECIMAL_DIGITS:i NUM_PREC_RADIX:i NULLABLE:i REMARKS COLUMN_DEF"
-                + " SQL_DATA_TYPE:i SQL_DATETIME_SUB:i CHAR_OCTET_LENGTH:i ORDINAL_POSITION:i"
-                + " IS_NULLABLE SCOPE_CATALOG SCOPE_SCHEMA SCOPE_TABLE SOURCE_DATA_TYPE:h"
-                + " IS_AUTOINCREMENT IS_GENERATEDCOLUMN"),
-        MetadataTable.sorted(rows, 0, 1, 2, 16));
+    return new MetadataTable(COLUMNS, MetadataTable.sorted(rows, 0, 1, 2, 16));
   }
 
   /** {@code getPrimaryKeys}. */
@@ -230,9 +236,7 @@ public final class SystemCatalog {
         rows.add(new @Nullable Object[] {catalog, row[0], row[1], row[2], row[3], row[4]});
       }
     }
-    return new MetadataTable(
-        MetadataTable.columns("TABLE_CAT TABLE_SCHEM TABLE_NAME COLUMN_NAME KEY_SEQ:h PK_NAME"),
-        MetadataTable.sorted(rows, 3));
+    return new MetadataTable(PRIMARY_KEYS, MetadataTable.sorted(rows, 3));
   }
 
   /**

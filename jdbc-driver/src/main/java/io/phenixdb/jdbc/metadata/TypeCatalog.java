@@ -41,6 +41,8 @@ public final class TypeCatalog {
   /** Name, typtype, element type, base type and modifier, by OID. */
   private final Map<Long, @Nullable Object[]> types = new HashMap<>();
 
+  private int reads;
+
   public TypeCatalog(SystemCatalog catalog, SystemCatalog.Queries queries, ReportedTypes reported) {
     this.catalog = catalog;
     this.queries = queries;
@@ -55,17 +57,23 @@ public final class TypeCatalog {
     for (@Nullable Object[] row :
         queries.rows(
             "SELECT typname, typtype, CASE WHEN typcategory = 'A' THEN typelem ELSE 0 END, typbasetype, typtypmod, t.oid,"
-                + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END, typnotnull"
+                + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END, typnotnull, nspname"
                 + " FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace WHERE "
                 + condition)) {
       types.put(number(row[5]), row);
+      if ("pg_catalog".equals(row[8])) {
+        catalog.builtInTypes.put(number(row[5]), row);
+      }
     }
   }
 
   /** Each table has a type, so all of them are read only once several have been needed. */
   private @Nullable Object @Nullable [] row(long oid) throws SQLException {
+    if (catalog.builtInTypes.containsKey(oid)) {
+      return catalog.builtInTypes.get(oid);
+    }
     if (!types.containsKey(oid)) {
-      load(types.size() < SINGLE_READS ? "t.oid = " + oid : "TRUE");
+      load(reads++ < SINGLE_READS ? "t.oid = " + oid : "TRUE");
     }
     return types.get(oid);
   }
