@@ -10,7 +10,10 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -217,7 +220,7 @@ final class ParameterBinder {
   /** The plan for some values. A wrong number of them is left for the execution to refuse. */
   Bound bind(PreparedPlan plan, List<? extends @Nullable Object> values) {
     List<DataType> types = plan.parameters();
-    if (values.size() != types.size() || areOf(values, types)) {
+    if (values.size() != types.size() || arePlain(plan, values)) {
       return new Bound(plan, values);
     }
     Map<Integer, DataType> own = ownTypes(plan, values);
@@ -282,13 +285,29 @@ final class ParameterBinder {
     return cast != null && element(cast).kind() == TypeKind.DECIMAL;
   }
 
-  private static boolean areOf(List<? extends @Nullable Object> values, List<DataType> types) {
+  /** Whether the usual plan takes all values as they are. Quick, and may miss some. */
+  private boolean arePlain(PreparedPlan plan, List<? extends @Nullable Object> values) {
+    List<DataType> types = plan.parameters();
     for (int i = 0; i < types.size(); i++) {
-      if (!JavaValueTypes.isOf(values.get(i), types.get(i))) {
+      Object value = values.get(i);
+      if (!JavaValueTypes.isOf(value, types.get(i)) && !isStoredAsItIs(plan, i, value)) {
         return false;
       }
     }
     return true;
+  }
+
+  /** Whether a value of a common class is only assigned to a column, which converts it. */
+  private boolean isStoredAsItIs(PreparedPlan plan, int index, @Nullable Object value) {
+    boolean common =
+        value instanceof BigDecimal
+            || value instanceof LocalDate
+            || value instanceof LocalDateTime
+            || (value instanceof String && plan.parameters().get(index).isCharacter());
+    return common
+        && declared.isEmpty()
+        && plan.casts().types().isEmpty()
+        && use(plan, index) == ParameterUse.ASSIGNED;
   }
 
   /** Whether all values are converted to the inferred types as they are. */
