@@ -24,6 +24,10 @@ final class BatchWithRows {
   private final ExecutionOptions options;
   private final long[] counts;
   private int done;
+
+  /** Whether the database has inserted all lists so far in groups. */
+  private boolean together = true;
+
   private @Nullable ResultColumns columns;
   private @Nullable BufferedRows rows;
 
@@ -73,9 +77,17 @@ final class BatchWithRows {
   }
 
   private BatchPart executeNext() {
+    DatabaseMeta database = connection.database();
     try {
+      Execution group =
+          together
+              ? database.insertTogether(statement, lists.subList(done, counts.length), options)
+              : null;
+      together = group != null;
       return new BatchPart(
-          List.of(connection.database().executePrepared(statement, lists.get(done), options)),
+          group == null
+              ? List.of(database.executePrepared(statement, lists.get(done), options))
+              : BatchPart.ofEach(group),
           null,
           false);
     } catch (SQLException e) {

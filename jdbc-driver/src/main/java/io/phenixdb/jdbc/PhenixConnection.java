@@ -170,12 +170,14 @@ public final class PhenixConnection extends AvaticaConnection {
     if (autoCommit) {
       requireNoBranch("setAutoCommit(true)");
     }
-    sync(new ConnectionPropertiesImpl().setAutoCommit(autoCommit));
+    checkOpen();
+    Failures.translatingAction(() -> database().setAutoCommit(handle, autoCommit));
   }
 
   @Override
   public boolean getAutoCommit() throws SQLException {
-    return !Boolean.FALSE.equals(sync(new ConnectionPropertiesImpl()).isAutoCommit());
+    checkOpen();
+    return Failures.translating(() -> database().autoCommit(handle));
   }
 
   @Override

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the insertions that many sets of parameters can go through at once, as columns.
  *
  * <p>That is {@code INSERT ... VALUES} of a single row whose outcome for one set of parameters does
- * not depend on what the sets before it have inserted: no subquery, no ON CONFLICT, no RETURNING,
- * no foreign key of the table to itself.
+ * not depend on what the sets before it have inserted: no subquery, no ON CONFLICT, no RETURNING of
+ * anything but columns, no foreign key of the table to itself.
  */
 final class ParameterRowsCompiler {
   private ParameterRowsCompiler() {}
@@ -25,7 +25,9 @@ final class ParameterRowsCompiler {
     boolean refersToItself =
         insert.table().foreignKeys().stream()
             .anyMatch(key -> key.referencedTableId() == insert.table().id());
-    if (insert.onConflict() != null || !insert.returning().isEmpty() || refersToItself) {
+    boolean returnsColumns =
+        insert.returning().stream().allMatch(Expression.Column.class::isInstance);
+    if (insert.onConflict() != null || !returnsColumns || refersToItself) {
       return null;
     }
     List<List<Evaluator>> stages = new ArrayList<>();

@@ -24,7 +24,7 @@ final class BatchRun {
   private static final int GROUP_SETS = Batch.TARGET_ROWS;
 
   /** Fewer sets are not worth it. */
-  private static final int MIN_GROUP_SETS = 4;
+  static final int MIN_GROUP_SETS = 4;
 
   private final PreparedPlan plan;
   private final ParameterBinder binder;
@@ -73,7 +73,7 @@ final class BatchRun {
       statement.activity().cancellation().check();
       if (end - done >= MIN_GROUP_SETS
           && modification.takesParameterRows(statement.unit().transaction().catalog())
-          && runGroup(end)) {
+          && runGroup(end) != null) {
         Arrays.fill(counts, done, end, 1);
         done = end;
       } else {
@@ -88,25 +88,29 @@ final class BatchRun {
     return done == counts.length ? counts : Arrays.copyOf(counts, done);
   }
 
+  /**
+   * Inserts the sets up to a position at once, if the modification takes parameter rows.
+   *
+   * @return the rows of RETURNING, or null if nothing was done
+   */
   @SuppressWarnings("ReferenceEquality")
-  private boolean runGroup(int end) {
+  @Nullable List<Batch> runGroup(int end) {
     boolean assigned = binder.assignsAll(plan, sets.subList(done, end));
     try {
       for (List<? extends @Nullable Object> set : sets.subList(done, end)) {
         if (set.size() != types.size() || (!assigned && binder.bind(plan, set).plan() != plan)) {
-          return false;
+          return null;
         }
       }
       ColumnVector[] columns = new ColumnVector[types.size()];
       for (int i = 0; i < columns.length; i++) {
         columns[i] = values.toColumn(sets, done, end, i, types.get(i));
       }
-      modification.runAll(
+      return modification.runAll(
           statement.context(new @Nullable Object[0], null), Batch.of(end - done, columns));
-      return true;
     } catch (DatabaseException failure) {
       // Which set is at fault, and how a single execution words it, shows when they run one by one.
-      return false;
+      return null;
     }
   }
 

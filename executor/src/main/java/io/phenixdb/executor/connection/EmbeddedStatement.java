@@ -116,6 +116,16 @@ final class EmbeddedStatement implements PreparedStatement {
   }
 
   @Override
+  public @Nullable Result insertTogether(
+      List<? extends List<? extends @Nullable Object>> parameterLists, long timeoutMillis) {
+    return gate.locked(() -> {
+      gate.token().count(plan);
+      renew(timeoutMillis);
+      return executor.insertTogether(plan, binder, parameterLists, timeoutMillis);
+    });
+  }
+
+  @Override
   public void refresh() {
     gate.locked(() -> {
       if (!closed && plan.reusable()) {

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,9 @@ record KeyedRow(
   }
 
   private static int[] identity(PhysicalPlan.KeyLookup lookup) {
-    return lookup.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    int[] columns = new int[lookup.tableColumns().size()];
+    Arrays.setAll(columns, lookup.tableColumns()::get);
+    return columns;
   }
 
   /** The table's columns that a projection passes on, or null when it computes anything. */

@@ -89,6 +89,11 @@ final class RunningStatement {
     }
   }
 
+  /** Leaves it out of pg_stat_statements after all, because it has done nothing. */
+  void untrack() {
+    counters = null;
+  }
+
   /** The profile that the learner of the statement wants of this execution, or null. */
   @Nullable QueryProfile profile(PhysicalPlan query, Corrections used) {
     watch =

@@ -24,6 +24,7 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.RemoteWait;
@@ -499,14 +500,7 @@ final class StatementExecutor {
     BatchRun run = null;
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
-      run =
-          new BatchRun(
-              plan,
-              binder,
-              statement,
-              session.environment().values(),
-              this::parameters,
-              valueLists);
+      run = newBatchRun(plan, binder, statement, valueLists);
       if (!valueLists.isEmpty()) {
         statement.track(valueLists.getFirst(), valueLists.size());
       }
@@ -519,6 +513,73 @@ final class StatementExecutor {
       DatabaseException translated = statement.failedKeepingSteps(failure);
       throw new BatchFailure(run == null ? new long[0] : run.counts(), translated);
     }
+  }
+
+  /** See {@link io.phenixdb.executor.session.PreparedStatement#insertTogether}. */
+  @Nullable Result insertTogether(
+      PreparedPlan prepared,
+      ParameterBinder binder,
+      List<? extends List<? extends @Nullable Object>> valueLists,
+      long timeoutMillis) {
+    if (valueLists.size() < BatchRun.MIN_GROUP_SETS
+        || !takesParameterRows(prepared, session.environment().catalog())) {
+      return null;
+    }
+    Cancellation cancellation = session.resources().limits().newCancellation(timeoutMillis);
+    return racing(
+        prepared,
+        cancellation,
+        () -> {
+          RunningStatement statement =
+              start(prepared, cancellation, services.writerTurns().begin(false));
+          try {
+            return insertTogether(
+                renewedWithin(prepared, statement), binder, valueLists, statement);
+          } catch (RuntimeException | Error failure) {
+            throw statement.failed(failure);
+          }
+        });
+  }
+
+  private @Nullable Result insertTogether(
+      PreparedPlan plan,
+      ParameterBinder binder,
+      List<? extends List<? extends @Nullable Object>> valueLists,
+      RunningStatement statement) {
+    int count = valueLists.size();
+    statement.track(valueLists.getFirst(), count);
+    List<Batch> rows =
+        takesParameterRows(plan, statement.unit().transaction().catalog())
+            ? newBatchRun(plan, binder, statement, valueLists).runGroup(count)
+            : null;
+    if (rows == null) {
+      statement.activity().cancellation().check();
+      statement.untrack();
+      statement.succeeded();
+      return null;
+    }
+    statement.addRows(count);
+    statement.succeeded();
+    return new StoredResult(count, plan.columns(), rows, statement.warnings(), 0);
+  }
+
+  /** Functions may have effects that remain when a group is undone and run again. */
+  private boolean takesParameterRows(PreparedPlan plan, Catalog catalog) {
+    return plan.body() instanceof ModificationBody body
+        && !body.routines()
+        && plan.arguments() == null
+        && plan.literals().isEmpty()
+        && !isClustered()
+        && body.modification().takesParameterRows(catalog);
+  }
+
+  private BatchRun newBatchRun(
+      PreparedPlan plan,
+      ParameterBinder binder,
+      RunningStatement statement,
+      List<? extends List<? extends @Nullable Object>> valueLists) {
+    return new BatchRun(
+        plan, binder, statement, session.environment().values(), this::parameters, valueLists);
   }
 
   private long[] executeEach(

@@ -3,6 +3,7 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.Batch;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** An INSERT, UPDATE, DELETE or MERGE, compiled once and run many times. Thread-safe. */
@@ -58,8 +59,9 @@ public interface CompiledModification {
    * the sets one by one tells which of them is at fault.
    *
    * @param parameters a row a set, a column a parameter, in the layouts of the parameters' types
+   * @return the rows of RETURNING in the order of the sets; empty without RETURNING
    */
-  default void runAll(ExecutionContext context, Batch parameters) {
+  default List<Batch> runAll(ExecutionContext context, Batch parameters) {
     throw new UnsupportedOperationException("one execution at a time");
   }
 

@@ -72,6 +72,19 @@ public interface PreparedStatement extends AutoCloseable {
   long[] executeBatch(
       List<? extends List<? extends @org.jspecify.annotations.Nullable Object>> parameterLists);
 
+  /**
+   * Runs an INSERT of one row for many lists of parameters at once, as one atomic statement.
+   *
+   * @return the count and the returned rows, one of each for every list and in their order; or null
+   *     if nothing was inserted and the lists have to run one by one. That is so for any other
+   *     statement, and if a list is at fault.
+   */
+  default @org.jspecify.annotations.Nullable Result insertTogether(
+      List<? extends List<? extends @org.jspecify.annotations.Nullable Object>> parameterLists,
+      long timeoutMillis) {
+    return null;
+  }
+
   @Override
   void close();
 }

@@ -48,6 +48,9 @@ public final class RemoteMeta extends FrameMeta {
   /** Longest wait for each of the last messages on a connection that was given up. */
   private static final int FAREWELL_MILLIS = 1_000;
 
+  /** Relative to the server's root. */
+  private static final String PATH = FrameProtocol.PATH.substring(1);
+
   private final HttpTransport transport;
   private final Supplier<HttpTransport> newTransport;
   private volatile boolean reassigned;
@@ -63,6 +66,7 @@ public final class RemoteMeta extends FrameMeta {
   private volatile @Nullable Envelope envelope;
   private volatile boolean combinesRequests;
   private final Descriptions descriptions = new Descriptions();
+  private final DeferredChanges deferred = new DeferredChanges();
 
   /** The statements whose types are assumed, by their ids. */
   private final Map<Integer, Descriptions.Description> assumed = new ConcurrentHashMap<>();
@@ -138,8 +142,14 @@ public final class RemoteMeta extends FrameMeta {
       throw SqlErrors.of(
           "08003", "the connection is closed since the server did not answer; open another");
     }
+    boolean wraps = combinesRequests;
     try {
-      return new WireInput(transport.post(FrameProtocol.PATH.substring(1), request.toByteArray()));
+      byte[] message = (wraps ? deferred.wrap(connectionId, request) : request).toByteArray();
+      byte[] response = transport.post(PATH, message);
+      if (wraps) {
+        deferred.unwrap(response);
+      }
+      return new WireInput(response);
     } catch (UnansweredException e) {
       giveUp();
       throw e;
@@ -152,9 +162,7 @@ public final class RemoteMeta extends FrameMeta {
   }
 
   private WireInput ask(WireOutput request, int limitMillis) throws SQLException {
-    WireInput response =
-        new WireInput(
-            transport.post(FrameProtocol.PATH.substring(1), request.toByteArray(), limitMillis));
+    WireInput response = new WireInput(transport.post(PATH, request.toByteArray(), limitMillis));
     FrameProtocol.check(response);
     return response;
   }
@@ -178,7 +186,7 @@ public final class RemoteMeta extends FrameMeta {
   /** An unreachable server detects the lost client by itself. */
   private static void tell(HttpTransport server, WireOutput request) {
     try {
-      server.post(FrameProtocol.PATH.substring(1), request.toByteArray());
+      server.post(PATH, request.toByteArray());
     } catch (SQLException e) {
       return;
     }
@@ -279,6 +287,19 @@ public final class RemoteMeta extends FrameMeta {
   }
 
   @Override
+  public boolean autoCommit(ConnectionHandle connection) {
+    Boolean known = deferred.autoCommit();
+    return known == null ? super.autoCommit(connection) : known;
+  }
+
+  @Override
+  public void setAutoCommit(ConnectionHandle connection, boolean on) {
+    if (!deferred.trySetAutoCommit(on)) {
+      super.setAutoCommit(connection, on);
+    }
+  }
+
+  @Override
   public boolean commitsEachStatement(ConnectionHandle connection) throws SQLException {
     WireOutput request = FrameProtocol.request(Operation.SETTINGS, connection.id);
     SettingsCodec.write(request, new ConnectionPropertiesImpl());
@@ -307,8 +328,10 @@ public final class RemoteMeta extends FrameMeta {
   public void closeStatement(StatementHandle statement) {
     assumed.remove(statement.id);
     boolean prepared = preparedColumns.remove(statement.id) != null;
-    boolean known = openOnServer.remove(statement.id) != null || prepared;
-    if (known && !closed && !lost) {
+    boolean hasResult = openOnServer.remove(statement.id) != null;
+    if (prepared && !hasResult && combinesRequests) {
+      deferred.close(statement.id);
+    } else if ((prepared || hasResult) && !closed && !lost) {
       try {
         send(
             FrameProtocol.request(Operation.CLOSE_STATEMENT, statement.connectionId)
@@ -416,10 +439,15 @@ public final class RemoteMeta extends FrameMeta {
     List<Execution> executions = new ArrayList<>();
     SQLException failure = null;
     while (response.getBoolean()) {
+      boolean together = response.getBoolean();
       WireInput one = new WireInput(response.getBytes());
       try {
         FrameProtocol.check(one);
-        executions.add(execution(statement, one, options));
+        Execution execution = execution(statement, one, options);
+        if (together && execution.updateCount() > values.size()) {
+          throw WireInput.malformed("count " + execution.updateCount());
+        }
+        executions.addAll(together ? BatchPart.ofEach(execution) : List.of(execution));
       } catch (SQLException e) {
         failure = e;
       }

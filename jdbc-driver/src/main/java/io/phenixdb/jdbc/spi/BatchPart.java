@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.spi;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,5 +16,16 @@ public record BatchPart(
     List<Execution> executions, @Nullable SQLException failure, boolean leftOpen) {
   public BatchPart {
     executions = List.copyOf(executions);
+  }
+
+  /** An execution for each list that was {@linkplain DatabaseMeta#insertTogether inserted}. */
+  public static List<Execution> ofEach(Execution together) {
+    List<Execution> each = new ArrayList<>();
+    each.add(new Execution(1, together.rows(), true, together.warnings()));
+    Execution later = new Execution(1, null, false, List.of());
+    while (each.size() < together.updateCount()) {
+      each.add(later);
+    }
+    return each;
   }
 }

@@ -2,7 +2,10 @@ package io.phenixdb.jdbc.spi;
 
 import java.sql.SQLException;
 import java.util.List;
+import org.apache.calcite.avatica.ConnectionPropertiesImpl;
 import org.apache.calcite.avatica.Meta;
+import org.apache.calcite.avatica.Meta.ConnectionHandle;
+import org.apache.calcite.avatica.Meta.StatementHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Implemented by the embedded engine and by the client of a server. A connection is used by one
  * thread at a time, but for {@link #cancelStatement}, {@link #progress} and {@link #isAlive}.
  *
- * <p>Methods of {@link Meta} report errors as unchecked exceptions, those declared here as {@code
- * SQLException} with its SQLSTATE.
+ * <p>Methods of {@link Meta} report errors as unchecked exceptions, most of those declared here as
+ * {@code SQLException} with its SQLSTATE.
  */
 public interface DatabaseMeta extends Meta {
 
@@ -55,6 +58,20 @@ public interface DatabaseMeta extends Meta {
       throws SQLException;
 
   /**
+   * Runs a prepared statement for some first lists of values at once, if it inserts one row for
+   * each and returns their keys.
+   *
+   * @return an execution whose count is the number of those lists, or null if nothing was done
+   */
+  default @Nullable Execution insertTogether(
+      StatementHandle statement,
+      List<? extends List<? extends @Nullable Object>> values,
+      ExecutionOptions options)
+      throws SQLException {
+    return null;
+  }
+
+  /**
    * Whether {@link #executeBatchPart} is available, which saves a request for each list of values.
    */
   default boolean runsBatchParts() {
@@ -79,6 +96,17 @@ public interface DatabaseMeta extends Meta {
    * @throws java.sql.BatchUpdateException with the counts of those before the one that failed
    */
   long[] executeTextBatch(StatementHandle statement, List<String> sql) throws SQLException;
+
+  /** Whether auto-commit is on. Errors are unchecked, as those of {@link #connectionSync}. */
+  default boolean autoCommit(ConnectionHandle connection) {
+    return !Boolean.FALSE.equals(
+        connectionSync(connection, new ConnectionPropertiesImpl()).isAutoCommit());
+  }
+
+  /** Switches auto-commit. Errors are unchecked, as those of {@link #connectionSync}. */
+  default void setAutoCommit(ConnectionHandle connection, boolean on) {
+    connectionSync(connection, new ConnectionPropertiesImpl().setAutoCommit(on));
+  }
 
   /**
    * Whether the next statement would commit by itself: auto-commit is on, and no BEGIN is in

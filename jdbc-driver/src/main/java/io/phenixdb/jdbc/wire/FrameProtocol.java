@@ -38,6 +38,15 @@ public final class FrameProtocol {
   /** Status byte of a response that carries an error. */
   public static final int ERROR = 1;
 
+  /** Flag in the status after {@link Operation#AFTER_CHANGES}: the next two flags are valid. */
+  public static final int CHANGES_DONE = 2;
+
+  /** Flag in that status: auto-commit is on. */
+  public static final int AUTO_COMMIT = 4;
+
+  /** Flag in that status: a transaction is open. */
+  public static final int IN_TRANSACTION = 8;
+
   /** Flag of an execution: rows follow. */
   public static final int HAS_ROWS = 1;
 
@@ -129,10 +138,17 @@ public final class FrameProtocol {
     PREPARE_AND_EXECUTE,
     /**
      * Statement id, options, lists of values. Answered by the responses to EXECUTE for the first
-     * lists, each as true and its bytes, then false, and whether the client has to end the
-     * transaction. See {@link io.phenixdb.jdbc.spi.BatchPart}.
+     * lists, then false, and whether the client has to end the transaction. Each response is true,
+     * whether it stands for as many lists as it counts rows, and its bytes. See {@link
+     * io.phenixdb.jdbc.spi.BatchPart}.
      */
-    BATCH_WITH_ROWS
+    BATCH_WITH_ROWS,
+    /**
+     * The deferred changes and a request: whether auto-commit is set, its value, and the ids of
+     * statements that end. Answered by the request's response, whose status also has {@link
+     * #CHANGES_DONE} and the session's state, or by an error without them if a change has failed.
+     */
+    AFTER_CHANGES
   }
 
   private FrameProtocol() {}

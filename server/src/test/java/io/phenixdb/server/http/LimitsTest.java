@@ -185,7 +185,7 @@ class LimitsTest {
               SQLException.class,
               () -> {
                 for (int i = 0; i < 10_000; i++) {
-                  connection.getAutoCommit();
+                  connection.getTransactionIsolation();
                 }
               });
       assertEquals("53400", refused.getSQLState(), refused.getMessage());

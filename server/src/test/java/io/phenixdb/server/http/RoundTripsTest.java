@@ -2,6 +2,7 @@ package io.phenixdb.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,15 +12,19 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +106,41 @@ class RoundTripsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLongBatchReturnsItsKeysInOrderAndNamesItsFirstWrongRow(boolean embedded)
+      throws SQLException {
+    if (embedded) {
+      connection.close();
+      connection = DriverManager.getConnection("jdbc:phenix:mem:");
+      createTable();
+    }
+    run("CREATE TABLE tag (id SERIAL PRIMARY KEY, name TEXT UNIQUE)");
+    String insert = "INSERT INTO tag (name) VALUES (?)";
+    List<String> names = IntStream.rangeClosed(1, 4098).mapToObj(Integer::toString).toList();
+    try (PreparedStatement statement = batch(insert, names)) {
+      statement.setFetchSize(10);
+      int before = network.requests();
+      assertEquals(
+          Collections.nCopies(4098, 1), IntStream.of(statement.executeBatch()).boxed().toList());
+      ResultSet keys = statement.getGeneratedKeys();
+      for (String name : names) {
+        assertTrue(keys.next());
+        assertEquals(List.of(name, name), List.of(keys.getString(1), keys.getString(2)));
+      }
+      assertFalse(keys.next());
+      assertEquals(embedded ? 0 : 1, network.requests() - before);
+    }
+    connection.setAutoCommit(false);
+    try (PreparedStatement statement = batch(insert, List.of("a", "b", "c", "b", "e"))) {
+      BatchUpdateException failure =
+          assertThrows(BatchUpdateException.class, statement::executeBatch);
+      assertEquals("23505", failure.getSQLState());
+      assertArrayEquals(new int[] {1, 1, 1}, failure.getUpdateCounts());
+    }
+    assertEquals(List.of("a", "b", "c"), query("SELECT name FROM tag WHERE id > 4098 ORDER BY id"));
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {1, 3_000_000})
   void aBatchIsOneTransactionHoweverLongItsKeysAre(int length) throws SQLException {
     String name = "x".repeat(length);
@@ -116,6 +156,13 @@ class RoundTripsTest {
     }
     assertTrue(connection.getAutoCommit());
     assertEquals(List.of("3"), query("SELECT count(*) FROM item"));
+    run("CREATE TABLE tag (id SERIAL PRIMARY KEY, name TEXT)");
+    try (PreparedStatement statement =
+        batch("INSERT INTO tag (name) VALUES (?)", Collections.nCopies(5, name))) {
+      assertArrayEquals(new int[] {1, 1, 1, 1, 1}, statement.executeBatch());
+      assertEquals(List.of("1", "2", "3", "4", "5"), column(statement.getGeneratedKeys()));
+    }
+    assertTrue(connection.getAutoCommit());
   }
 
   @Test
@@ -164,6 +211,88 @@ class RoundTripsTest {
     int before = network.requests();
     assertEquals(List.of("b"), query(sql, 2, new Timestamp(0)));
     assertEquals(1, network.requests() - before);
+  }
+
+  @Test
+  void aTransactionIsARequestForEachStatementAndOneForItsEnd() throws SQLException {
+    PreparedStatement insert = connection.prepareStatement(INSERT);
+    insert.setString(1, "a");
+    int before = network.requests();
+    assertTrue(connection.getAutoCommit());
+    connection.setAutoCommit(false);
+    assertFalse(connection.getAutoCommit());
+    insert.executeUpdate();
+    Savepoint savepoint = connection.setSavepoint();
+    insert.executeUpdate();
+    connection.rollback(savepoint);
+    connection.releaseSavepoint(savepoint);
+    insert.close();
+    connection.commit();
+    connection.setAutoCommit(true);
+    assertEquals(6, network.requests() - before);
+    run("INSERT INTO item (name) VALUES ('b')");
+    assertEquals(2, committedItems());
+  }
+
+  private long committedItems() throws SQLException {
+    try (Connection other = DriverManager.getConnection(server.jdbcUrl());
+        ResultSet count = other.createStatement().executeQuery("SELECT count(*) FROM item")) {
+      assertTrue(count.next());
+      return count.getLong(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void switchingAutoCommitOnCommitsAtOnce(boolean begunBySql) throws SQLException {
+    if (begunBySql) {
+      run("BEGIN");
+    } else {
+      connection.setAutoCommit(false);
+    }
+    run("INSERT INTO item (name) VALUES ('a')");
+    connection.setAutoCommit(false);
+    assertEquals(0, committedItems());
+    connection.setAutoCommit(true);
+    assertEquals(1, committedItems());
+  }
+
+  @Test
+  void autoCommitFollowsTheStatementsThatSetIt() throws SQLException {
+    run("SET autocommit = off");
+    assertFalse(connection.getAutoCommit());
+    run("INSERT INTO item (name, parent) VALUES ('a', 99)");
+    assertEquals(
+        "23503",
+        assertThrows(SQLException.class, () -> connection.setAutoCommit(true)).getSQLState());
+    assertEquals(List.of(connection.getAutoCommit() ? "on" : "off"), query("SHOW autocommit"));
+  }
+
+  @Test
+  void aReleasedSavepointDoesNotStandForALaterOne() throws SQLException {
+    connection.setAutoCommit(false);
+    Savepoint outer = connection.setSavepoint();
+    Savepoint released = connection.setSavepoint();
+    connection.releaseSavepoint(released);
+    run("INSERT INTO item (name) VALUES ('a')");
+    Savepoint later = connection.setSavepoint();
+    run("INSERT INTO item (name) VALUES ('b')");
+    assertEquals(
+        "3B001",
+        assertThrows(SQLException.class, () -> connection.rollback(released)).getSQLState());
+    connection.rollback(later);
+    assertEquals(List.of("a"), query("SELECT name FROM item"));
+    connection.rollback(outer);
+    assertEquals(List.of(), query("SELECT name FROM item"));
+  }
+
+  @Test
+  void theBuiltInTypesOfColumnsAreReadOnce() throws SQLException {
+    DatabaseMetaData metadata = connection.getMetaData();
+    assertEquals(3, column(metadata.getColumns(null, null, "item", null)).size());
+    int before = network.requests();
+    assertEquals(3, column(metadata.getColumns(null, null, "item", null)).size());
+    assertEquals(2, network.requests() - before);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection.avatica;
 
+import io.phenixdb.executor.session.Session;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.ParameterCodec;
@@ -8,7 +9,7 @@ import io.phenixdb.jdbc.wire.WireOutput;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.calcite.avatica.ConnectionPropertiesImpl;
+import java.util.function.Supplier;
 import org.apache.calcite.avatica.Meta.ConnectionHandle;
 import org.apache.calcite.avatica.Meta.StatementHandle;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,34 @@ final class CombinedRequests {
 
   CombinedRequests(PhenixMeta meta) {
     this.meta = meta;
+  }
+
+  /**
+   * Answers {@link FrameProtocol.Operation#AFTER_CHANGES}.
+   *
+   * @param rest answers the request behind the changes
+   */
+  byte[] afterChanges(String connectionId, WireInput request, Supplier<byte[]> rest)
+      throws SQLException {
+    MetaConnection connection = meta.requireConnection(connectionId);
+    boolean switches = request.getBoolean();
+    boolean autoCommit = request.getBoolean();
+    for (int left = request.getCount(Integer.BYTES); left > 0; left--) {
+      connection.closeStatement(request.getInt());
+    }
+    if (switches) {
+      meta.setAutoCommit(new ConnectionHandle(connectionId), autoCommit);
+    }
+    byte[] response = rest.get();
+    Session session = connection.session();
+    int state =
+        FrameProtocol.CHANGES_DONE
+            | (session.autoCommit() ? FrameProtocol.AUTO_COMMIT : 0)
+            | (session.inTransaction() || connection.isAborted()
+                ? FrameProtocol.IN_TRANSACTION
+                : 0);
+    response[0] = (byte) (response[0] | state);
+    return response;
   }
 
   /** Answers {@link FrameProtocol.Operation#PREPARE_AS}. */
@@ -80,7 +109,7 @@ final class CombinedRequests {
     ConnectionHandle connection = new ConnectionHandle(handle.connectionId);
     boolean ownsTransaction = meta.commitsEachStatement(connection);
     if (ownsTransaction) {
-      setAutoCommit(connection, false);
+      meta.setAutoCommit(connection, false);
     }
     WireOutput response = FrameService.ok();
     End end = End.FAILED;
@@ -108,18 +137,26 @@ final class CombinedRequests {
       List<List<@Nullable Object>> lists,
       ExecutionOptions options,
       WireOutput response) {
-    for (List<@Nullable Object> values : lists) {
+    boolean together = true;
+    for (int done = 0; done < lists.size(); ) {
       if (response.size() >= FrameService.FRAME_BYTES) {
         return End.PAUSED;
       }
       byte[] answer;
       try {
-        answer = FrameService.execute(statement, values, options);
+        MetaStatement.Outcome group =
+            together ? statement.insertTogether(lists.subList(done, lists.size()), options) : null;
+        together = group != null;
+        answer =
+            group == null
+                ? FrameService.execute(statement, lists.get(done), options)
+                : FrameService.execution(statement, group, Integer.MAX_VALUE);
+        done += group == null ? 1 : (int) group.updateCount();
       } catch (SQLException e) {
-        response.putBoolean(true).putBytes(FrameProtocol.error(e));
+        response.putBoolean(true).putBoolean(false).putBytes(FrameProtocol.error(e));
         return End.FAILED;
       }
-      response.putBoolean(true).putBytes(answer);
+      response.putBoolean(true).putBoolean(together).putBytes(answer);
       if (hasMoreFrames(statement)) {
         return End.PAUSED;
       }
@@ -138,12 +175,8 @@ final class CombinedRequests {
       if (!committed) {
         meta.rollback(connection);
       }
-      setAutoCommit(connection, true);
+      meta.setAutoCommit(connection, true);
     }
-  }
-
-  private void setAutoCommit(ConnectionHandle connection, boolean on) {
-    meta.connectionSync(connection, new ConnectionPropertiesImpl().setAutoCommit(on));
   }
 
   private static boolean hasMoreFrames(MetaStatement statement) {

@@ -67,6 +67,12 @@ public final class FrameService {
         }
         yield routed(connectionId, request);
       }
+      case AFTER_CHANGES -> {
+        if (wrapped) {
+          throw WireInput.malformed("nested envelopes");
+        }
+        yield combined.afterChanges(connectionId, request, () -> respond(request, true));
+      }
       case PREPARE -> prepare(connectionId, request);
       case EXECUTE -> execute(handle(connectionId, request), request);
       case EXECUTE_TEXT -> executeText(handle(connectionId, request), request);
@@ -216,7 +222,7 @@ public final class FrameService {
       throws SQLException {
     MetaStatement.Lookup lookup = statement.lookUp(values, options);
     if (lookup == null) {
-      return execution(statement, statement.execute(values, options), options);
+      return execution(statement, statement.execute(values, options), options.fetchSize());
     }
     WireOutput response =
         head(
@@ -243,7 +249,7 @@ public final class FrameService {
     MetaStatement statement = meta.textStatement(handle);
     try {
       MetaStatement.Outcome outcome = statement.execute(sql, keys, options);
-      return execution(statement, outcome, options);
+      return execution(statement, outcome, options.fetchSize());
     } finally {
       forgetFinished(statement);
     }
@@ -266,13 +272,13 @@ public final class FrameService {
     }
   }
 
-  private static byte[] execution(
-      MetaStatement statement, MetaStatement.Outcome outcome, ExecutionOptions options)
+  /** The response to an execution, with at most a number of its rows. */
+  static byte[] execution(MetaStatement statement, MetaStatement.Outcome outcome, int maxRows)
       throws SQLException {
     OpenResult open = outcome.open();
     WireOutput response = head(statement, outcome, open != null);
     if (open != null) {
-      open.writeFrame(response, options.fetchSize());
+      open.writeFrame(response, maxRows);
     }
     return response.toByteArray();
   }

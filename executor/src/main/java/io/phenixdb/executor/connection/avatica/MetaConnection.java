@@ -42,6 +42,7 @@ final class MetaConnection {
   private volatile long lastUsedNanos;
   private final ValueForms forms;
   private final ColumnTypes types;
+  private final DescribedColumns described;
   private final Compatibility compatibility;
   private final InitialSettings initial;
   private final @Nullable AbortRule abortRule;
@@ -63,6 +64,7 @@ final class MetaConnection {
     this.compatibility = login.compatibility();
     this.forms = new ValueForms(session, login.format());
     this.types = new ColumnTypes(forms, compatibility, () -> engine.catalog());
+    this.described = new DescribedColumns(types, catalog);
     this.abortRule =
         compatibility.abortsOnError() ? new AbortRule((TransactionalSession) session) : null;
     this.initial = login.applyTo(session, database);
@@ -82,6 +84,10 @@ final class MetaConnection {
 
   ColumnTypes types() {
     return types;
+  }
+
+  DescribedColumns described() {
+    return described;
   }
 
   Compatibility compatibility() {

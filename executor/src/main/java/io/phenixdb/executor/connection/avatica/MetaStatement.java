@@ -58,6 +58,7 @@ final class MetaStatement {
   private @Nullable ZoneId knownZone;
   private ResultColumns known = ResultColumns.NONE;
   private volatile @Nullable OpenResult open;
+  private final @Nullable PointQuery query;
   private final @Nullable PointBatch point;
   private final RoutingKeys routingKeys = new RoutingKeys();
 
@@ -80,7 +81,7 @@ final class MetaStatement {
       typed = new TypedParameters(connection.session(), statement, preparation(text.keys(), 0));
       preparedColumns = statement.returnsRows() ? columns(statement.columns()) : ResultColumns.NONE;
     }
-    PointQuery query = pointQuery();
+    query = prepared == null || keysWanted ? null : prepared.pointQuery();
     point = query == null ? null : new PointBatch(query, connection);
   }
 
@@ -122,11 +123,7 @@ final class MetaStatement {
 
   /** The short way to run it, or null when it is no lookup by a key. */
   @Nullable SingleRowQuery singleRow() {
-    PointQuery query = pointQuery();
-    if (query == null) {
-      return null;
-    }
-    return new PointRows(query, this::columns, connection);
+    return query == null ? null : new PointRows(query, this::columns, connection);
   }
 
   /** Its distribution key, or null. The caller holds the connection's lock. */
@@ -139,10 +136,6 @@ final class MetaStatement {
     if (prepared != null) {
       prepared.refresh();
     }
-  }
-
-  private @Nullable PointQuery pointQuery() {
-    return prepared == null || keysWanted ? null : prepared.pointQuery();
   }
 
   /** Runs a lookup by key the short way; null when nothing was done and it must be executed. */
@@ -177,7 +170,7 @@ final class MetaStatement {
   private ResultColumns columns(List<ResultColumn> columns) {
     ZoneId zone = connection.zone();
     if (!zone.equals(knownZone) || (columns != knownColumns && !columns.equals(knownColumns))) {
-      known = connection.types().columns(connection.catalog(), columns, zone);
+      known = connection.described().of(columns, zone);
       knownZone = zone;
     }
     knownColumns = columns;
@@ -199,6 +192,31 @@ final class MetaStatement {
             null);
       }
       return run(required(), values, options, keysWanted, null);
+    } catch (RuntimeException e) {
+      throw connection.failure(e);
+    } finally {
+      connection.unlock();
+    }
+  }
+
+  /**
+   * Runs the prepared statement for some first lists of values at once, if it inserts one row for
+   * each and returns their keys.
+   *
+   * @return an outcome whose count is the number of those lists, or null if nothing was done
+   */
+  @Nullable Outcome insertTogether(
+      List<? extends List<? extends @Nullable Object>> lists, ExecutionOptions options)
+      throws SQLException {
+    var first = lists.subList(0, Math.min(lists.size(), Batch.TARGET_ROWS));
+    if (!keysWanted || connection.isAborted() || first.stream().anyMatch(TypedParameters::anyIn)) {
+      return null;
+    }
+    connection.lock(id);
+    try {
+      closeOpen();
+      Result result = required().insertTogether(first, timeoutMillis(options.timeoutMillis()));
+      return result == null ? null : outcome(required(), result, true, null);
     } catch (RuntimeException e) {
       throw connection.failure(e);
     } finally {
@@ -276,7 +294,11 @@ final class MetaStatement {
     }
     Result result =
         statement.execute(values, options.maxRows(), timeoutMillis(options.timeoutMillis()));
+    return outcome(statement, result, keys, owned);
+  }
 
+  private Outcome outcome(
+      PreparedStatement statement, Result result, boolean keys, @Nullable PreparedStatement owned) {
     List<String> warnings = result.warnings();
     long updateCount = result.updateCount();
     if (result.columns().isEmpty() && (updateCount >= 0 || !statement.returnsRows())) {

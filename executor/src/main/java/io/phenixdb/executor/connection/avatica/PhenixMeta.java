@@ -379,6 +379,16 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   @Override
+  public @Nullable Execution insertTogether(
+      StatementHandle handle,
+      List<? extends List<? extends @Nullable Object>> values,
+      ExecutionOptions options)
+      throws SQLException {
+    MetaStatement.Outcome outcome = requireStatement(handle).insertTogether(values, options);
+    return outcome == null ? null : execution(outcome);
+  }
+
+  @Override
   public Execution executeText(
       StatementHandle handle, String sql, KeyRequest keys, ExecutionOptions options)
       throws SQLException {

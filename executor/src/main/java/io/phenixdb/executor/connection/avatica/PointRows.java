@@ -52,6 +52,9 @@ final class PointRows implements SingleRowQuery {
       return null; // A lookup by key knows neither aborted transactions nor typed texts.
     }
     try {
+      if (described == null) {
+        adapt(query.columns());
+      }
       @Nullable ColumnVector[] filled = columns;
       int position = query.run(values, filled);
       if (query.columns() != described || (zone != null && !zone.equals(connection.zone()))) {
@@ -82,11 +85,14 @@ final class PointRows implements SingleRowQuery {
     row = new Row(result.types());
     rows = new Execution.Rows(result, row);
     described = wanted;
-    zone =
-        result.types().stream().anyMatch(type -> type.postgres().element().equals("timestamptz"))
-            ? connection.zone()
-            : null;
-    converts = wanted.stream().anyMatch(column -> forms.converts(column.type()));
+    zone = null;
+    converts = false;
+    for (int i = 0; i < wanted.size(); i++) {
+      if (result.types().get(i).postgres().element().equals("timestamptz")) {
+        zone = connection.zone();
+      }
+      converts |= forms.converts(wanted.get(i).type());
+    }
   }
 
   /** One row of some columns, in the forms that the driver reads. */

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +36,11 @@ public record ChargedModification(CompiledModification change, TenantProbe tenan
   }
 
   @Override
-  public void runAll(ExecutionContext context, Batch parameters) {
+  public List<Batch> runAll(ExecutionContext context, Batch parameters) {
     @Nullable Object[] first = new Object[parameters.width()];
     Arrays.setAll(first, i -> BoxedValues.get(parameters.column(i), 0));
     tenant.tell(context.withOuterRow(first));
-    change.runAll(context, parameters);
+    return change.runAll(context, parameters);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An INSERT, UPDATE or DELETE whose changes go to the source of a foreign table. */
@@ -45,9 +46,9 @@ public final class ForeignModification implements CompiledModification {
   }
 
   @Override
-  public void runAll(ExecutionContext context, Batch parameters) {
+  public List<Batch> runAll(ExecutionContext context, Batch parameters) {
     try (ForeignWriter source = new ForeignWriter(plan, servers, context)) {
-      ((InsertModification) modification).runAll(context, parameters, source::insert);
+      return ((InsertModification) modification).runAll(context, parameters, source::insert);
     }
   }
 

@@ -76,15 +76,15 @@ public final class InsertModification extends Modification {
   }
 
   @Override
-  public void runAll(ExecutionContext context, Batch parameters) {
-    runAll(
+  public List<Batch> runAll(ExecutionContext context, Batch parameters) {
+    return runAll(
         context,
         parameters,
         rows -> new DirectWriter(context, Triggers.NONE).insert(evaluators.table(), rows));
   }
 
   /** The same with another place for the rows. */
-  void runAll(ExecutionContext context, Batch parameters, Consumer<Batch> insert) {
+  List<Batch> runAll(ExecutionContext context, Batch parameters, Consumer<Batch> insert) {
     ParameterRows source = Objects.requireNonNull(parameterRows, "one execution at a time");
     Transaction transaction = context.transaction();
     int position = transaction.position();
@@ -94,8 +94,11 @@ public final class InsertModification extends Modification {
       advanceSequences(rows, context);
       evaluators.check(rows, Rule.INSERT_POLICY, context);
       insert.accept(rows);
+      RowEvaluators.Output output = evaluators.output(context);
+      output.add(output.inserted(rows));
       transaction.completeStatement(position);
       done = true;
+      return output.batches();
     } finally {
       if (!done) {
         transaction.rollbackTo(position);

@@ -8,6 +8,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +70,7 @@ public record RoutedModification(CompiledModification atCoordinator, ShardModifi
   }
 
   @Override
-  public void runAll(ExecutionContext context, Batch parameters) {
-    atCoordinator.runAll(context, parameters);
+  public List<Batch> runAll(ExecutionContext context, Batch parameters) {
+    return atCoordinator.runAll(context, parameters);
   }
 }
