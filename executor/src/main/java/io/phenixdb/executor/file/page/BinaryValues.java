@@ -124,28 +124,47 @@ final class BinaryValues implements PageValues {
     }
     byte[] bytes = new byte[Math.toIntExact(bytesOf(present))];
     int[] offsets = new int[rows + 1];
-    int end = 0;
-    int last = -1;
-    for (int row = 0; row < rows; row++) {
-      if (!NullBits.isNull(nulls, row)) {
-        int start = end;
-        if (prefixes != null) {
-          System.arraycopy(
-              last < 0 ? previous : bytes, Math.max(0, last), bytes, end, prefixes[next]);
-          end += prefixes[next];
-        }
-        int length = lengths[next++];
-        System.arraycopy(page, position + gapBytes, bytes, end, length);
-        position += gapBytes + length;
-        end += length;
-        last = start;
-      }
-      offsets[row + 1] = end;
+    for (int row = 0, value = next; row < rows; row++) {
+      offsets[row + 1] = offsets[row] + (NullBits.isNull(nulls, row) ? 0 : length(value++));
     }
-    if (prefixes != null && last >= 0) {
-      previous = Arrays.copyOfRange(bytes, last, end);
+    if (prefixes != null) {
+      copyWithPrefixes(prefixes, bytes, present);
+    } else if (gapBytes > 0) {
+      copyEach(bytes, present);
+    } else {
+      System.arraycopy(page, position, bytes, 0, bytes.length);
+      position += bytes.length;
     }
+    next += present;
     return new StoredRows(
         new BytesColumn(DataType.VARBINARY, bytes, offsets, nulls, rows), null, nulls);
+  }
+
+  private int length(int value) {
+    return prefixes == null ? lengths[value] : prefixes[value] + lengths[value];
+  }
+
+  private void copyEach(byte[] out, int count) {
+    int from = position;
+    for (int value = next, to = 0; value < next + count; value++) {
+      System.arraycopy(page, from + gapBytes, out, to, lengths[value]);
+      from += gapBytes + lengths[value];
+      to += lengths[value];
+    }
+    position = from;
+  }
+
+  private void copyWithPrefixes(int[] shared, byte[] out, int count) {
+    int last = 0;
+    for (int value = next, to = 0; value < next + count; value++) {
+      System.arraycopy(value == next ? previous : out, last, out, to, shared[value]);
+      System.arraycopy(page, position, out, to + shared[value], lengths[value]);
+      position += lengths[value];
+      last = to;
+      to += length(value);
+    }
+    if (count > 0) {
+      previous = Arrays.copyOfRange(out, last, out.length);
+    }
   }
 }
