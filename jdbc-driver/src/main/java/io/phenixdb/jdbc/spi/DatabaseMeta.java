@@ -4,8 +4,6 @@ import java.sql.SQLException;
 import java.util.List;
 import org.apache.calcite.avatica.ConnectionPropertiesImpl;
 import org.apache.calcite.avatica.Meta;
-import org.apache.calcite.avatica.Meta.ConnectionHandle;
-import org.apache.calcite.avatica.Meta.StatementHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
