@@ -6,7 +6,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance.Origin;
-import java.math.BigInteger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -228,11 +227,14 @@ public final class SequenceState {
     }
     long increment = definition.increment();
     long limit = increment > 0 ? definition.maxValue() : definition.minValue();
-    BigInteger span = BigInteger.valueOf(limit).subtract(BigInteger.valueOf(place.value()));
-    BigInteger count = span.divide(BigInteger.valueOf(increment)).add(BigInteger.ONE);
-    return span.signum() * Long.signum(increment) < 0
-        ? 0
-        : count.min(BigInteger.valueOf(Integer.MAX_VALUE)).longValue();
+    long low = increment > 0 ? place.value() : limit;
+    long high = increment > 0 ? limit : place.value();
+    if (low > high) {
+      return 0;
+    }
+    // The distance, the size of a step and their quotient may each need all 64 bits.
+    long steps = Long.divideUnsigned(high - low, increment > 0 ? increment : -increment);
+    return Long.compareUnsigned(steps, Integer.MAX_VALUE) < 0 ? steps + 1 : Integer.MAX_VALUE;
   }
 
   private Place forward(Place place, int count) {
