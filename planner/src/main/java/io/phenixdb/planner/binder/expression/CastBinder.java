@@ -1,5 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
+import org.apache.calcite.sql.SqlDynamicParam;
+import java.util.Set;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.parser.dml.PartAssignment;
@@ -130,7 +132,8 @@ final class CastBinder {
   }
 
   /** A cast of a bound value. */
-  RexNode cast(RexNode value, SqlTypeNameSpec name, boolean safe, SqlNode place) {
+  RexNode cast(RexNode given, SqlTypeNameSpec name, boolean safe, SqlNode place) {
+    RexNode value = name instanceof VectorTypeNameSpec ? given : coercion.declared(given);
     if (Expressions.isFlexible(value)
         && name.getTypeName().names.equals(List.of("unknown"))
         && binder.relations().context().findType(List.of("unknown")) == null) {
@@ -150,6 +153,11 @@ final class CastBinder {
       return openVector(value, vector, safe, place);
     }
     RelDataType type = type(name);
+    if (Untyped.of(value) instanceof Untyped parameter
+        && parameter.place() instanceof SqlDynamicParam
+        && Set.of(DataType.OPEN_VECTOR, DataType.OPEN_HALFVEC).contains(TypeMapping.dataType(type))) {
+      return parameter.declaredAs(make, type); // A client has declared it so.
+    }
     if (Casts.isInterval(typeOf(value)) && TypeMapping.dataType(type).kind() == TypeKind.TIME) {
       return coercion.cast(coercion.convert(value, DataType.INTERVAL), type, safe, place);
     }

@@ -116,9 +116,22 @@ public final class Coercion {
         : node;
   }
 
-  /** An expression whose context says nothing about its type: an untyped one is text. */
+  /** The same for the operands of one call, unless a vector among them completes their types. */
+  List<RexNode> declared(List<RexNode> operands) {
+    boolean completed =
+        operands.stream().flatMap(operand -> typeOf(operand).parts()).anyMatch(Coercion::isVector);
+    return completed ? operands : operands.stream().map(this::declared).toList();
+  }
+
+  private static boolean isVector(DataType type) {
+    return type.kind() == TypeKind.VECTOR
+        || type.is(ExtendedKind.VECTOR)
+        || type.is(ExtendedKind.HALFVEC);
+  }
+
+  /** An expression whose context says nothing about its type: one without any is text. */
   public RexNode resolved(RexNode node) {
-    return like(node, make.type(DataType.VARCHAR, false));
+    return like(declared(node), make.type(DataType.VARCHAR, false));
   }
 
   /** The same, and NULL is text too. */

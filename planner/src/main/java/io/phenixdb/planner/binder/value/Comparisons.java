@@ -141,8 +141,9 @@ public final class Comparisons {
 
   /** Two operands in types that the executor compares; 42883 if there are none. */
   public Pair comparable(SqlKind kind, RexNode givenLeft, RexNode givenRight, SqlNode place) {
-    RexNode left = beside(givenLeft, givenRight);
-    RexNode right = beside(givenRight, left);
+    List<RexNode> operands = coercion.declared(List.of(givenLeft, givenRight));
+    RexNode left = beside(operands.getFirst(), operands.getLast());
+    RexNode right = beside(operands.getLast(), left);
     DataType first = typeOf(left);
     DataType second = typeOf(right);
     if (first.extension() instanceof ExtendedKind figure && MEASURED.contains(figure)) {

@@ -75,7 +75,7 @@ public final class OverloadResolver {
   /** The call with its best overload; 42883 if none fits. */
   public <F> Resolved<F> resolve(
       String name, List<Overload<F>> overloads, List<RexNode> given, SqlNode place) {
-    List<RexNode> arguments = given.stream().map(this::withAllFields).toList();
+    List<RexNode> arguments = coercion.declared(given).stream().map(this::withAllFields).toList();
     Overload<F> best = choose(overloads, arguments);
     if (best == null) {
       String hint =

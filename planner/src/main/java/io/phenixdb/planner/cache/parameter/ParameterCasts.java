@@ -4,7 +4,6 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 
@@ -31,9 +30,6 @@ public record ParameterCasts(Map<Integer, DataType> types) {
   /** The node that stands for a parameter: the parameter itself, or its cast. */
   public SqlNode apply(SqlDynamicParam parameter) {
     DataType type = types.get(parameter.getIndex());
-    // The context completes the dimension of a vector.
-    boolean open =
-        type == null || type.equals(DataType.OPEN_VECTOR) || type.equals(DataType.OPEN_HALFVEC);
-    return open ? parameter : Trees.cast(parameter, Objects.requireNonNull(type));
+    return type == null ? parameter : Trees.cast(parameter, type);
   }
 }
