@@ -169,6 +169,13 @@ final class ForwardingStatement implements PreparedStatement {
             () -> forwardBatch(parameterLists)));
   }
 
+  /** In a cluster, the lists always run one by one. */
+  @Override
+  public @Nullable Result insertTogether(
+      List<? extends List<? extends @Nullable Object>> parameterLists, long timeoutMillis) {
+    return null;
+  }
+
   private long[] forwardBatch(List<? extends List<? extends @Nullable Object>> lists)
       throws Route.NoLeader {
     ByteWriter attached = new ByteWriter(1024);
