@@ -236,13 +236,17 @@ final class ParameterBinder {
     for (int i = 0; i < types.size(); i++) {
       Object value = values.get(i);
       if (value != null && !JavaValueTypes.isOf(value, types.get(i))) {
-        value = read(value, i, types.get(i));
-        read.set(i, value);
+        Object given = read(value, i, types.get(i));
+        read.set(i, given);
         DataType own =
             JavaValueTypes.needed(
-                value, types.get(i), isAnyDecimal(plan, i) ? ParameterUse.OPERAND : use(plan, i));
+                given, types.get(i), isAnyDecimal(plan, i) ? ParameterUse.OPERAND : use(plan, i));
         if (own != null) {
-          casts.put(i, own);
+          // NaN and the infinities are read as doubles, also where they stand for exact numbers.
+          boolean exact =
+              value instanceof String
+                  && declared.getOrDefault(i, types.get(i)).kind() == TypeKind.DECIMAL;
+          casts.put(i, exact && own.equals(DataType.DOUBLE) ? DataType.NUMERIC : own);
         }
       }
     }

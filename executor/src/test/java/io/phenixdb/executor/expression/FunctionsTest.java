@@ -70,7 +70,7 @@ class FunctionsTest {
     texts("a", TextFunction.SUBSTRING, text("abcd"), number(-1), number(3));
     texts("", TextFunction.SUBSTRING, text("abcd"), number(9));
     assertFails(
-        SqlState.INVALID_ARGUMENT,
+        SqlState.SUBSTRING_ERROR,
         call(TextFunction.SUBSTRING, TEXT, text("a"), number(1), number(-1)));
     texts("ab", TextFunction.TRIM_BOTH, text("xxabx"), text("x"));
     texts("abx", TextFunction.TRIM_LEADING, text("xxabx"), text("x"));
@@ -133,7 +133,7 @@ class FunctionsTest {
     truth(true, PatternFunction.ILIKE, text("ABC"), text("a%"));
     truth(true, PatternFunction.LIKE, text("a_c"), text("a!_c"), text("!"));
     assertFails(
-        SqlState.INVALID_ARGUMENT, call(PatternFunction.LIKE, TRUTH, text("a"), text("a\\")));
+        SqlState.INVALID_ESCAPE_SEQUENCE, call(PatternFunction.LIKE, TRUTH, text("a"), text("a\\")));
   }
 
   @Test

@@ -39,6 +39,7 @@ final class Translation {
       List.of(
           ReleasedValues::ownFunctions,
           Corrections::report,
+          OperandRules::strings,
           ReleasedCalls::arguments,
           ReleasedValues::rewrite,
           ReleasedCalls::rewrite,
@@ -60,6 +61,7 @@ final class Translation {
           SearchRules::rewrite,
           ReleasedCalls::overlaps,
           CommonTypeRules::rewrite,
+          OperandRules::results,
           NumberRules::rewrite,
           TimeRules::rewrite,
           TextRules::functions,

@@ -91,6 +91,7 @@ final class IntervalParser {
 
   private void readFields(String text) {
     String rest = SPACE_AFTER_SIGN.matcher(text).replaceAll("");
+    boolean hasClock = false;
     do {
       Matcher field = YEAR_MONTH.matcher(rest);
       if (field.lookingAt()) {
@@ -100,9 +101,16 @@ final class IntervalParser {
         add(new BigDecimal(field.group(1) + field.group(2)), "year");
         add(new BigDecimal(field.group(1) + field.group(3)), "month");
       } else if (field.usePattern(CLOCK).lookingAt()) {
+        if (hasClock) {
+          throw malformed();
+        }
+        hasClock = true;
         readClock(field);
       } else if (field.usePattern(QUANTITY).lookingAt()) {
         String unit = field.group(2);
+        if (hasClock && unit.isEmpty() && last == IntervalField.SECOND) {
+          throw malformed(); // The clock has given the seconds, as in 23:30+02.
+        }
         add(
             new BigDecimal(field.group(1)),
             unit.isEmpty() ? unit(rest.substring(field.end())) : unit);

@@ -57,6 +57,15 @@ class UnboundDefinitionsTest {
                 JSON_QUERY('{"z":1,  "b":2}', '$'), JSON_QUERY('[1,2]', '$[*]' RETURNING VARCHAR(9) WITH WRAPPER),
                 to_date('Mon 03-05', 'Dy MM-DD'), to_date('2026', 'YYYY'), system_user)\
               """,
+              "typed",
+              """
+              SELECT concat_ws('/', ARRAY['a'] || 'b', 'c' || ARRAY['d'], 3 * '1.5', '0.5' + 1,
+                TIME '12:00' - '1 hour', 1::smallint | '70000', '10.0.0.0/8'::cidr - '1',
+                point('(0,0),(2,2)'), int4multirange('[1,2)'), pg_typeof(round(1.5::real)),
+                pg_typeof(4::smallint >> 1), TIME '01:00' + '02:00+00'::timetz,
+                pg_typeof(array_append(ARRAY[1], 2::real)), pg_typeof(ARRAY[2::real] || 1),
+                nullif('a'::char(3), 'b'::varchar(2)))\
+              """,
               "broken",
               "SELECT gone(1)",
               "dialect",
@@ -87,6 +96,15 @@ class UnboundDefinitionsTest {
     assertEquals(
         List.of("own/true/1e2/{\"z\":1,  \"b\":2}/[1,2]/0001-03-05/2026-01-01/phenix"),
         run("", "SELECT v FROM shop.released"));
+  }
+
+  @Test
+  void operandsAndResultsKeepTheTypesThatTheyHad() throws SQLException {
+    assertEquals(
+        List.of(
+            "[a,b]/[c,d]/4.5/1.5/11:00:00/70001/9.255.255.255/8/(1,1)/{[1,2)}/real/integer/03:00:00"
+                + "/double precision[]/double precision[]/a"),
+        run("", "SELECT v FROM shop.typed"));
   }
 
   @Test

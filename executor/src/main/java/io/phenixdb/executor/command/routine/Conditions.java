@@ -19,8 +19,8 @@ final class Conditions {
               successful_completion=00000 warning=01000 no_data=02000 connection_exception=08000 \
               triggered_action_exception=09000 invalid_parameter_value=22023 \
               invalid_argument_for_power_function=2201F sequence_generator_limit_exceeded=2200H \
-              array_subscript_error=2202E substring_error=22011 error_in_assignment=22005 \
-              invalid_escape_sequence=22025 invalid_character_value_for_cast=22018 \
+              array_subscript_error=2202E error_in_assignment=22005 \
+              invalid_character_value_for_cast=22018 \
               string_data_length_mismatch=22026 invalid_json_text=22032 restrict_violation=23001 \
               active_sql_transaction=25001 read_only_sql_transaction=25006 \
               no_active_sql_transaction=25P01 in_failed_sql_transaction=25P02 \

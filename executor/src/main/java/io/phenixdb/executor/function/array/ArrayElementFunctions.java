@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.array;
 
+import java.util.stream.IntStream;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.executor.value.codec.ValueOrder;
@@ -46,12 +47,17 @@ final class ArrayElementFunctions {
       ArrayColumn arrays = args.arrays(0);
       ValueOrder order = order(arrays);
       int start = start(args, 0, row);
-      if (args.count() > 2 && args.isNull(2, row)) {
+      boolean hasStart = args.count() > 2 && !args.isNull(2, row);
+      // PostgreSQL checks the start only if the array may have the value.
+      if (args.count() > 2
+          && !hasStart
+          && IntStream.range(start, end(args, 0, row))
+              .anyMatch(i -> !args.isNull(1, row) || arrays.elements().isNull(i))) {
         throw new DatabaseException(
             SqlState.NULL_VALUE_NOT_ALLOWED, "the start of the search in an array is NULL");
       }
       int skipped =
-          args.count() > 2 ? Math.clamp(args.longAt(2, row) - 1, 0, end(args, 0, row) - start) : 0;
+          hasStart ? Math.clamp(args.longAt(2, row) - 1, 0, end(args, 0, row) - start) : 0;
       for (int i = start + skipped; i < end(args, 0, row); i++) {
         if (equal(order, arrays.elements(), i, args.column(1), args.position(1, row))) {
           out.appendLong(i - start + 1L);

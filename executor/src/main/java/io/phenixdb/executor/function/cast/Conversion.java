@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.cast;
 
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
@@ -118,8 +119,10 @@ interface Conversion {
     if (to.isCharacter()) {
       return toText(column, to, context);
     }
-    if (from.equals(DataType.JSONB) && NumericCasts.isInteger(to.kind())) {
-      return NumberConversions.fromJson((BytesColumn) column, to);
+    if (Casts.mayGiveNull(from, to)) {
+      return column instanceof BytesColumn json
+          ? JsonConversions.toScalar(json, to)
+          : DatetimeConversions.toTime((LongColumn) column, to, context);
     }
     if (from.isCharacter()) {
       BytesColumn text = (BytesColumn) column;

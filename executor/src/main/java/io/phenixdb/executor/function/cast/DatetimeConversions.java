@@ -38,6 +38,21 @@ final class DatetimeConversions {
     };
   }
 
+  /** Converts timestamps to TIME or TIMETZ. An infinite one has no time of day, and gives NULL. */
+  static Conversion toTime(LongColumn timestamps, DataType to, EvaluationContext context) {
+    Conversion ofFinite =
+        to.kind() == TypeKind.TIME
+            ? of(timestamps, to, context)
+            : ExtendedConversions.of(timestamps, to, context);
+    return (row, out) -> {
+      if (DateTimes.isInfinite(timestamps.get(row))) {
+        out.appendNull();
+      } else {
+        ofFinite.convert(row, out);
+      }
+    };
+  }
+
   /** Casts a whole column of timestamps to dates; null for any other cast. */
   static @Nullable ColumnVector whole(ColumnVector column, DataType to) {
     if (column.type().kind() != TypeKind.TIMESTAMP || to.kind() != TypeKind.DATE) {
@@ -52,10 +67,6 @@ final class DatetimeConversions {
   }
 
   private static long timeOfDay(long local, DataType to) {
-    if (DateTimes.isInfinite(local)) {
-      throw new DatabaseException(
-          SqlState.DATETIME_FIELD_OVERFLOW, "an infinite timestamp has no time of day");
-    }
     long micros = Math.floorMod(local, DateTimes.MICROS_PER_DAY);
     return DateTimes.roundToPrecision(micros, to.precision()) % DateTimes.MICROS_PER_DAY;
   }

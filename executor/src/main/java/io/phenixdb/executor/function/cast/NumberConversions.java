@@ -55,12 +55,8 @@ final class NumberConversions {
     };
   }
 
-  /** JSON numbers as integers, rounded as decimals are; 22P02 for other values. */
-  static Conversion fromJson(BytesColumn json, DataType to) {
-    return (row, out) -> out.appendLong(rounded(CastText.parseDecimal(json.string(row), to), to));
-  }
-
-  private static long rounded(BigDecimal number, DataType to) {
+  /** The nearest integer, with halves away from zero; 22003 if the type does not hold it. */
+  static long rounded(BigDecimal number, DataType to) {
     BigInteger value = number.setScale(0, RoundingMode.HALF_UP).unscaledValue();
     if (value.bitLength() > 63) {
       throw Errors.outOfRange(value, to);

@@ -100,12 +100,4 @@ public final class IntervalArithmetic {
     long borrowed = Long.signum(whole) * Long.signum(rest) < 0 ? Long.signum(whole) : 0;
     return new long[] {whole - borrowed, rest + borrowed * ratio};
   }
-
-  /** The days and the time of an interval that is needed as a fixed length; 0A000 for months. */
-  static long fixedMicros(Interval interval, String role) {
-    if (interval.months() != 0) {
-      throw Errors.notSupported(role + " cannot have months or years");
-    }
-    return interval.dayTimeMicros();
-  }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.datetime;
 
+import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
@@ -76,26 +77,28 @@ final class TimestampFunctions {
     return micros;
   }
 
-  /** The zone that the first argument names, or the distance to UTC that it is. */
-  private static ZoneId zone(Arguments args, int row) {
-    if (!IntervalCodec.isInterval(args.type(0))) {
-      return args.prepared(0, row, TimeZones::require);
+  /** As {@link #inZone}, for a zone that is given by its distance to UTC. */
+  private static long atOffset(Arguments args, int row) {
+    long value = args.longAt(1, row);
+    if (DateTimes.isInfinite(value)) {
+      return value;
     }
-    long seconds =
-        IntervalArithmetic.fixedMicros(args.interval(0, row), "the offset of a time zone")
-            / DateTimes.MICROS_PER_SECOND;
-    try {
-      return ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds));
-    } catch (DateTimeException | ArithmeticException e) {
-      throw Errors.invalidArgument("no time zone is " + seconds + " seconds ahead of UTC");
+    Interval offset = args.interval(0, row);
+    if (offset.months() != 0 || offset.days() != 0) {
+      throw Errors.invalidArgument("the offset of a time zone cannot have months or days");
     }
+    long micros = offset.micros() - offset.micros() % DateTimes.MICROS_PER_SECOND;
+    return DateTimes.plus(value, args.type(1).kind() == TypeKind.TIMESTAMP_TZ ? micros : -micros);
   }
 
   /** The wall clock of a zone at a moment, or the moment of a zone's wall clock. */
   static RowFunction inZone(Arguments args) {
+    if (IntervalCodec.isInterval(args.type(0))) {
+      return (row, out) -> out.appendLong(atOffset(args, row));
+    }
     TypeKind kind = args.type(1).kind();
     return (row, out) -> {
-      ZoneId zone = zone(args, row);
+      ZoneId zone = args.prepared(0, row, TimeZones::require);
       long value = args.longAt(1, row);
       out.appendLong(
           switch (kind) {
@@ -104,20 +107,25 @@ final class TimestampFunctions {
             case TIMESTAMP ->
                 DateTimes.toUtc(
                     value,
-                    args.type(0).isCharacter()
-                        ? TimeZones.at(args.string(0, row), zone, value)
-                        : zone);
+TimeZones.at(args.string(0, row), zone, value));
             default -> throw Errors.invalidArgument("AT TIME ZONE of a value of " + args.type(1));
           });
     };
   }
 
   static long gridPoint(Arguments args, int row) {
-    long width = IntervalArithmetic.fixedMicros(args.interval(0, row), "the width of DATE_BIN");
-    if (width <= 0) {
-      throw Errors.invalidArgument("the width of DATE_BIN must be positive");
+    if (DateTimes.isInfinite(args.longAt(1, row))) {
+      return args.longAt(1, row);
     }
-    long origin = args.longAt(2, row);
+    long origin = DateTimes.finite(args.longAt(2, row));
+    Interval stride = args.interval(0, row);
+    if (stride.months() != 0) {
+      throw Errors.notSupported("the width of DATE_BIN cannot have months or years");
+    }
+    long width = stride.dayTimeMicros();
+    if (width <= 0) {
+      throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "the width of DATE_BIN must be positive");
+    }
     return TimeBuckets.floor(args.longAt(1, row), width, origin);
   }
 
@@ -139,8 +147,9 @@ final class TimestampFunctions {
   }
 
   private static void appendEpoch(Arguments args, int row, ColumnBuilder out) {
-    if (args.column(0) instanceof DoubleColumn && !Double.isFinite(args.doubleAt(0, row))) {
-      double seconds = args.doubleAt(0, row);
+    Object given =
+        args.type(0).extension() != null ? args.number(0, row) : args.boxed(0, row);
+    if (given instanceof Double seconds && !Double.isFinite(seconds)) {
       if (Double.isNaN(seconds)) {
         throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "a timestamp cannot be NaN");
       }

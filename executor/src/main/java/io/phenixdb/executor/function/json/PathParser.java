@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the text of a JSON path by recursive descent, the loosest operators first. Errors are
- * 42601. Used for one text.
+ * 42601, or 22P02 for an empty text. Used for one text.
  */
 final class PathParser {
   /** Deeper ones would not fit on the stack. */
@@ -69,6 +69,9 @@ final class PathParser {
   }
 
   private JsonPath path() {
+    if (text.isBlank()) {
+      throw new DatabaseException(SqlState.INVALID_TEXT_REPRESENTATION, "the JSON path is empty");
+    }
     boolean strict = takeWord("strict");
     if (!strict) {
       takeWord("lax");

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.number;
 
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
@@ -100,7 +102,7 @@ public final class IntegerFunctions {
         || low == high
         || !Double.isFinite(low)
         || !Double.isFinite(high)) {
-      throw Errors.invalidArgument(
+      throw new DatabaseException(SqlState.INVALID_ARGUMENT_FOR_WIDTH_BUCKET, 
           "WIDTH_BUCKET needs a number, two different finite bounds and at least one bucket");
     }
     double share =

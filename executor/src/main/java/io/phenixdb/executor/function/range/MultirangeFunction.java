@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.range;
 
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.DatabaseException;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
 
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Functions and operators of the multirange types. Each has an overload for each of them. */
 public enum MultirangeFunction implements ComputedFunction {
-  MULTIRANGE_OF((m, r) -> takes(r).repeating().gives(m).named(m.toString())),
+  MULTIRANGE_OF((m, r) -> takes(r).repeating().gives(m).seesNulls().nullable().named(m.toString())),
   MULTIRANGE((m, r) -> takes(r).gives(m)),
   MULTIRANGE_LOWER((m, r) -> takes(m).gives(ValueRange.boundType(r)).nullable().named("LOWER")),
   MULTIRANGE_UPPER((m, r) -> takes(m).gives(ValueRange.boundType(r)).nullable().named("UPPER")),
@@ -106,10 +108,7 @@ public enum MultirangeFunction implements ComputedFunction {
 
   private BoxedFunction boxed(DataType type) {
     return switch (this) {
-      case MULTIRANGE_OF, MULTIRANGE ->
-          (args, row) ->
-              union(IntStream.range(0, args.count()).mapToObj(i -> at(args, i, row)).toList())
-                  .encode(type);
+      case MULTIRANGE_OF, MULTIRANGE -> (args, row) -> ofRanges(args, row, type);
       case MULTIRANGE_ISEMPTY -> RangeFunction.ISEMPTY.boxed(type);
       case MULTIRANGE_LOWER_INC -> RangeFunction.LOWER_INC.boxed(type);
       case MULTIRANGE_UPPER_INC -> RangeFunction.UPPER_INC.boxed(type);
@@ -149,6 +148,18 @@ public enum MultirangeFunction implements ComputedFunction {
 
   private static Multirange at(Arguments args, int argument, int row) {
     return Multirange.decode(args.value(argument, row), args.type(argument));
+  }
+
+  /** A single NULL gives NULL, but NULL among several ranges is an error. */
+  private static byte @Nullable [] ofRanges(Arguments args, int row, DataType type) {
+    if (IntStream.range(0, args.count()).noneMatch(i -> args.isNull(i, row))) {
+      return union(IntStream.range(0, args.count()).mapToObj(i -> at(args, i, row)).toList())
+          .encode(type);
+    } else if (args.count() > 1) {
+      throw new DatabaseException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "a multirange cannot have NULL as a member");
+    }
+    return null;
   }
 
   private static Multirange union(List<Multirange> all) {

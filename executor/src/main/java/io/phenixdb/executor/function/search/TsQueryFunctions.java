@@ -31,10 +31,19 @@ final class TsQueryFunctions {
 
   private TsQueryFunctions() {}
 
-  /** Reads a text as the query for all of its words. */
-  private record AllWords(String configuration) implements Preparation.OfText<TsQuery> {
+  /** Reads a text as a query with operators if it is one, and otherwise as all of its words. */
+  private record QueryOrWords(String configuration) implements Preparation.OfText<TsQuery> {
     @Override
     public TsQuery read(String text) {
+      try {
+        if (text.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
+          return TsQueries.read(text);
+        }
+      } catch (DatabaseException noQuery) {
+        if (noQuery.state() != SqlState.SYNTAX_ERROR) {
+          throw noQuery;
+        }
+      }
       return TsQueries.plain(text, TsVectorFunctions.analyzer(configuration));
     }
   }
@@ -105,11 +114,10 @@ final class TsQueryFunctions {
       if (!isWordList(document) && wanted.contains("$")) {
         JsonText.validate(document);
         path.apply(row, out);
-      } else if (isWordList(document) || wanted.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
+      } else if (isWordList(document) && !document.isEmpty()) {
         query.apply(row, out);
       } else {
-
-        TsQuery all = args.prepared(1, row, new AllWords(configuration));
+        TsQuery all = args.prepared(1, row, new QueryOrWords(configuration));
         out.appendLong(
             TsMatcher.matches(all, WordList.of(TsVectorFunctions.analyzer(configuration), document))
                 ? 1
@@ -131,7 +139,7 @@ final class TsQueryFunctions {
       WordList words = WordList.read(args.string(first, row));
       TsQuery query = query(args, first + 1, row);
       out.appendDouble(
-          coverDensity ? (float) ranking.coverDensity(query, words) : ranking.rank(query, words));
+          (float) (coverDensity ? ranking.coverDensity(query, words) : ranking.rank(query, words)));
     };
   }
 

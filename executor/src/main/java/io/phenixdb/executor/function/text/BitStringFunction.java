@@ -122,7 +122,7 @@ public enum BitStringFunction implements ComputedFunction {
     long end = args.count() > 2 ? start + args.longAt(2, row) : Long.MAX_VALUE;
     if (end < start) {
       throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT, "the length of a substring is negative");
+          SqlState.SUBSTRING_ERROR, "the length of a substring is negative");
     }
     return bits.substring(Math.clamp(start, 0, bits.length()), Math.clamp(end, 0, bits.length()));
   }

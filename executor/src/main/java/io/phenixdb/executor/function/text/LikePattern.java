@@ -91,7 +91,7 @@ final class LikePattern {
     }
     if (escaped) {
       throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT,
+          SqlState.INVALID_ESCAPE_SEQUENCE,
           "the LIKE pattern '" + pattern + "' ends with its escape character");
     }
     flush(pieces, piece);

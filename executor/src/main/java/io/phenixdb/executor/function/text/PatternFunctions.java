@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.text;
 
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
@@ -131,7 +133,7 @@ public final class PatternFunctions {
     }
     String escape = args.string(index, row);
     if (escape.codePointCount(0, escape.length()) > 1) {
-      throw Errors.invalidArgument("the escape '" + escape + "' is not one character");
+      throw new DatabaseException(SqlState.INVALID_ESCAPE_SEQUENCE, "the escape '" + escape + "' is not one character");
     }
     return escape.isEmpty() ? -1 : escape.codePointAt(0);
   }

@@ -86,9 +86,14 @@ public final class TextFunctions {
       case TO_CHAR -> TextFunctions::formatted;
       case TO_NUMBER ->
           args ->
-              (row, out) ->
+              (row, out) -> {
+                if (args.string(1, row).isEmpty()) {
+                  out.appendNull();
+                } else {
                   Decimals.append(
                       out, args.prepared(1, row, NumberFormat::of).read(args.string(0, row)));
+                }
+              };
       case FORMAT, FORMAT_ELEMENTS ->
           args -> FormatFunction.of(args, function == TextFunction.FORMAT_ELEMENTS);
       case BLANK_PADDED ->

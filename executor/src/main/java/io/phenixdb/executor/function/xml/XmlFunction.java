@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.xml;
 
+import io.phenixdb.executor.value.codec.ArrayText;
+import java.util.stream.Stream;
 import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
@@ -45,12 +47,8 @@ public enum XmlFunction implements ComputedFunction {
       takes(VARCHAR).gives(BOOLEAN).named("XML_IS_WELL_FORMED", "XML_IS_WELL_FORMED_CONTENT")),
   XML_IS_WELL_FORMED_DOCUMENT(takes(VARCHAR).gives(BOOLEAN)),
   /** Arguments: path, document [, pairs of a prefix and a URI]. */
-  XPATH(takes(VARCHAR, XML, array(array(VARCHAR))).requiring(2).gives(array(XML))),
-  XPATH_EXISTS(
-      takes(VARCHAR, XML, array(array(VARCHAR)))
-          .requiring(2)
-          .gives(BOOLEAN)
-          .named("XPATH_EXISTS", "XMLEXISTS")),
+  XPATH(withNamespaces(array(XML))),
+  XPATH_EXISTS(withNamespaces(BOOLEAN).named("XPATH_EXISTS", "XMLEXISTS")),
   /**
    * A column of XMLTABLE. Arguments: row path, document, namespaces, column path, a value of the
    * column's type, whether it is NOT NULL.
@@ -65,6 +63,14 @@ public enum XmlFunction implements ComputedFunction {
 
   XmlFunction(Declaration declaration) {
     this.declaration = declaration.of(name());
+  }
+
+  /** A string is read as an array of one dimension, whose elements are the texts of the pairs. */
+  private static Declaration withNamespaces(DataType result) {
+    return takes(VARCHAR, XML, array(VARCHAR))
+        .requiring(2)
+        .gives(result)
+        .or(takes(VARCHAR, XML, array(array(VARCHAR))).gives(result));
   }
 
   @Override
@@ -118,18 +124,26 @@ public enum XmlFunction implements ComputedFunction {
     return XmlText.document(XmlText.decode(args.value(1, row)));
   }
 
-  private static XmlPath path(Arguments args, int argument, int row) {
+  private XmlPath path(Arguments args, int argument, int row) {
     if (args.isNull(argument, row)) {
       throw new DatabaseException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "an XPath expression cannot be NULL");
     }
+    Stream<String> names =
+        XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
+            .map(text -> new String((byte[]) text, StandardCharsets.UTF_8));
+    boolean ofPairs = this != XML_TABLE_COLUMN && args.count() > 2 && args.type(2).dimensions() == 1;
     return args.prepared(
-        argument,
-        row,
-        new Namespaces(
-            XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
-                .map(text -> new String((byte[]) text, StandardCharsets.UTF_8))
-                .toList()));
+        argument, row, new Namespaces((ofPairs ? names.flatMap(XmlFunction::pair) : names).toList()));
+  }
+
+  /** The prefix and the URI in the text of an array; 22000 for another text. */
+  private static Stream<String> pair(String text) {
+    if (!text.startsWith("{")) {
+      throw new DatabaseException(
+          SqlState.DATA_EXCEPTION, "the array of XML namespaces must have two dimensions");
+    }
+    return ArrayText.split(text, array(VARCHAR)).stream().flatMap(Stream::ofNullable);
   }
 
   /** Compiles paths that know some prefixes and URIs, which come in turns. */
@@ -145,7 +159,7 @@ public enum XmlFunction implements ComputedFunction {
     }
   }
 
-  private static List<@Nullable String> column(Arguments args, int row) {
+  private List<@Nullable String> column(Arguments args, int row) {
     XmlPath column = path(args, 3, row);
     boolean required = Objects.equals(args.boxed(5, row), 1L);
     List<@Nullable String> values = new ArrayList<>();

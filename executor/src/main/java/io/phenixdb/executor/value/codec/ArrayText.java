@@ -55,10 +55,13 @@ public final class ArrayText {
     int start = 0;
     while (start <= body.length() && !(out.isEmpty() && body.isBlank())) {
       int end = endOfElement(body, start, list, list ? ',' : delimiter(type));
-      if (end < 0) {
+      String element = trimmed(body.substring(start, Math.max(start, end)));
+      // In braces, nothing may follow the quote that closes an element.
+      if (end < 0
+          || (braces && element.startsWith("\"") && closingQuote(element, 0) < element.length() - 1)) {
         throw Errors.badText(text, type);
       }
-      out.add(element(trimmed(body.substring(start, end)), list));
+      out.add(element(element, list));
       HeapLimits.requireFew(out.size(), "elements in the array");
       start = end + 1;
     }

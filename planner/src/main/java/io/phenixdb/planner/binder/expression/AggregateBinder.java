@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.expression;
 
+import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.scope.AggregateUse;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Clause;
@@ -61,9 +62,6 @@ final class AggregateBinder {
 
   /** The sum of ten billion such numbers still fits a DECIMAL. */
   private static final int MAX_SUMMED_DIGITS = 28;
-
-  /** The largest length of a VARCHAR in PostgreSQL. */
-  private static final int MAX_POSTGRES_LENGTH = 10_485_760;
 
   private final ExpressionBinder binder;
   private final Expressions make;
@@ -233,7 +231,7 @@ final class AggregateBinder {
     if (element.kind() != TypeKind.VARCHAR || element.precision() == DataType.UNBOUNDED) {
       return null;
     }
-    DataType unlimited = DataType.varchar(Math.max(element.precision(), MAX_POSTGRES_LENGTH));
+    DataType unlimited = DataType.varchar(Math.max(element.precision(), CommonTypes.LONGEST_VARCHAR.precision()));
     return make.arrayOf(make.type(unlimited, true));
   }
 

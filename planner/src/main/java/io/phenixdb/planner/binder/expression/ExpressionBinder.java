@@ -295,10 +295,7 @@ public final class ExpressionBinder {
           "cast it, as in ARRAY[]::INTEGER[]");
     }
     List<RexNode> elements =
-        new CommonTypes(coercion)
-            .unify(casts.elements(call.getOperandList(), scope), "ARRAY", call).stream()
-                .map(coercion::typed)
-                .toList();
+        new CommonTypes(coercion).elements(casts.elements(call.getOperandList(), scope), call);
     return make.array(elements.getFirst().getType(), elements);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.value;
 
+import io.phenixdb.storage.column.type.ExtendedKind;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.parser.datetime.DateOrder;
@@ -41,10 +42,10 @@ final class Arithmetic {
 
   /** The operands with types for those that are untyped, as far as the other one decides that. */
   List<RexNode> typed(ArithmeticOperator operator, RexNode left, RexNode right) {
-    return List.of(typed(operator, left, right, true), typed(operator, right, left, false));
+    return List.of(beside(operator, left, right), beside(operator, right, left));
   }
 
-  private RexNode typed(ArithmeticOperator operator, RexNode value, RexNode other, boolean first) {
+  private RexNode beside(ArithmeticOperator operator, RexNode value, RexNode other) {
     DataType known = typeOf(other);
     String text = Untyped.textOf(value);
     if (Casts.isText(typeOf(value)) && known.isNumeric()) {
@@ -54,14 +55,11 @@ final class Arithmetic {
       return value;
     }
     boolean adds = operator == ArithmeticOperator.ADD;
+    boolean subtracts = operator == ArithmeticOperator.SUBTRACT;
     RelDataType type =
         switch (known.kind()) {
           case NULL -> text != null ? make.type(Literals.decimalType(text), false) : null;
-          case TINYINT, SMALLINT, INTEGER, BIGINT ->
-              text != null && text.contains(".")
-                  ? make.type(Literals.decimalType(text), false)
-                  : other.getType();
-          case DECIMAL, REAL, DOUBLE -> other.getType();
+          case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, REAL, DOUBLE -> other.getType();
           case DATE ->
               !adds
                   ? other.getType()
@@ -71,29 +69,23 @@ final class Arithmetic {
                           : DataType.INTERVAL_MICROS,
                       false);
           case TIME, TIMESTAMP, TIMESTAMP_TZ ->
-              adds || (known.kind() == TypeKind.TIME && !first && !isTimeOfDay(text))
+              adds
                   ? make.type(DataType.INTERVAL_MICROS, false)
-                  : other.getType();
+                  : subtracts ? other.getType() : make.type(DataType.DOUBLE, false);
           case INTERVAL_MONTH, INTERVAL_MICROS ->
-              adds || operator == ArithmeticOperator.SUBTRACT
+              adds || subtracts
                   ? make.type(known, false)
                   : make.type(DataType.DOUBLE, false);
-          case EXTENDED -> known.isNumeric() ? other.getType() : null;
+          case EXTENDED ->
+              known.is(ExtendedKind.CIDR) && subtracts
+                  ? make.type(DataType.INET, false)
+                  : known.isNumeric() ? other.getType() : null;
           default -> null;
         };
     if (type == null) {
       return value;
     }
     return Untyped.of(value) != null ? coercion.like(value, type) : coercion.convert(value, type);
-  }
-
-  /** A time minus a string that is a time too is an interval. */
-  private boolean isTimeOfDay(@Nullable String text) {
-    try {
-      return text == null || DatetimeParser.time(text, DateOrder.YMD).timeMicros() != null;
-    } catch (DatetimeSyntaxException notATime) {
-      return false;
-    }
   }
 
   /** The result, or null if the operands have other types. */

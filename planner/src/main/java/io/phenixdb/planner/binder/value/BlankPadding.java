@@ -103,12 +103,14 @@ public final class BlankPadding {
         .allMatch(value -> typeOf(value).component() != null && elementType(value).isText());
   }
 
-  private static DataType elementType(RexNode value) {
+  /** The type of a value, or that of its elements if it is an array. */
+  static DataType elementType(RexNode value) {
     DataType type = typeOf(value);
     return Objects.requireNonNullElse(type.component(), type);
   }
 
-  private boolean isComparedAsChar(RexNode value) {
+  /** Whether a text without padding is a VARCHAR, and not a TEXT. */
+  boolean isComparedAsChar(RexNode value) {
     boolean limited = elementType(value).precision() != DataType.UNBOUNDED;
     return spellings.get(value) instanceof Boolean spelled
         ? spelled

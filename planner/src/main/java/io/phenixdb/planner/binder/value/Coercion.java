@@ -327,12 +327,12 @@ public final class Coercion {
     if (named != null) {
       return named;
     }
-    return !safe && isLossless(node.getType(), target)
-        ? make.call(SqlStdOperatorTable.CAST, result, List.of(node))
-        : make.call(
-            new ConversionOperator(make.type(result, safe || result.isNullable()), safe),
-            make.type(result, safe || result.isNullable()),
-            List.of(node));
+    if (!safe && isLossless(node.getType(), target)) {
+      return make.call(SqlStdOperatorTable.CAST, result, List.of(node));
+    }
+    RelDataType type =
+        make.type(result, safe || result.isNullable() || Casts.mayGiveNull(typeOf(node), to));
+    return make.call(new ConversionOperator(type, safe), type, List.of(node));
   }
 
   /** Whether Calcite's rules may treat the converted value as the value itself. */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.value;
 
+import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * statement.
  */
 public final class CommonTypes {
+  /** PostgreSQL's longest VARCHAR. Clients see it as such, but one without a length as TEXT. */
+  public static final DataType LONGEST_VARCHAR = DataType.varchar(10_485_760);
 
   private final Coercion coercion;
   private final Expressions make;
@@ -72,17 +75,41 @@ public final class CommonTypes {
               : require(common, value.getType(), construct, place);
     }
     RelDataType result =
-        staysReal(typed) ? make.type(DataType.REAL, false) : Objects.requireNonNull(common);
+        staysReal(typed.stream().map(Expressions::typeOf).toList()) ? make.type(DataType.REAL, false) : Objects.requireNonNull(common);
     return typed.stream().map(value -> coercion.convert(value, result)).toList();
   }
 
+  /** The elements of an array constructor. It is an array of VARCHAR if the first one is such. */
+  public List<RexNode> elements(List<RexNode> given, SqlNode place) {
+    List<RexNode> values = unify(given, "ARRAY", place).stream().map(coercion::typed).toList();
+    return typeOf(values.getFirst()).equals(DataType.VARCHAR) && staysVarchar(given)
+        ? values.stream().map(value -> coercion.convert(value, LONGEST_VARCHAR)).toList()
+        : values;
+  }
+
+  /**
+   * Whether texts, or arrays of texts, make an array of {@link #LONGEST_VARCHAR}. The first one
+   * decides, unless the value of another one may be too long.
+   */
+  static boolean staysVarchar(List<RexNode> texts) {
+    List<RexNode> typed = texts.stream().filter(value -> !Expressions.isFlexible(value)).toList();
+    return !typed.isEmpty()
+        && !BlankPadding.isPadded(typed.getFirst())
+        && isShort(typed.getFirst())
+        && typed.stream().allMatch(value -> isShort(value) || ConstantFolder.isValue(value));
+  }
+
+  private static boolean isShort(RexNode texts) {
+    int length = BlankPadding.elementType(texts).precision();
+    return length != DataType.UNBOUNDED && length <= LONGEST_VARCHAR.precision();
+  }
+
   /** Exact numbers beside a REAL become REAL. */
-  private boolean staysReal(List<RexNode> values) {
-    return values.stream().anyMatch(value -> typeOf(value).kind() == TypeKind.REAL)
-        && values.stream()
-            .allMatch(value ->
-                Expressions.isFlexible(value)
-                    || (typeOf(value).isNumeric() && typeOf(value).kind() != TypeKind.DOUBLE));
+  static boolean staysReal(List<DataType> types) {
+    return types.contains(DataType.REAL)
+        && types.stream()
+            .allMatch(type ->
+                type.kind() == TypeKind.NULL || (type.isNumeric() && type.kind() != TypeKind.DOUBLE));
   }
 
   private RelDataType require(

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.binder.value;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.logical.operator.ConstantOperator;
@@ -214,15 +216,32 @@ public final class Comparisons {
     }
     RelDataType type =
         Expressions.isFlexible(other) ? make.type(DataType.VARCHAR, true) : other.getType();
+    if (typeOf(other).is(ExtendedKind.CIDR) && Untyped.textOf(value) != null) {
+      return besideNetwork(value);
+    }
     return Untyped.of(value) != null ? coercion.like(value, type) : coercion.convert(value, type);
   }
 
+  /** A string beside a CIDR is an INET. It is read as a CIDR if it is one, to let indexes serve. */
+  private RexNode besideNetwork(RexNode string) {
+    RexNode address = coercion.convert(string, DataType.INET);
+    try {
+      return coercion.convert(string, DataType.CIDR);
+    } catch (DatabaseException hasHostBits) {
+      return address;
+    }
+  }
+
   /**
-   * The type in which text is compared with another value, or an integer with a BOOLEAN; or null.
+   * The type in which text is compared with another value, an integer with a BOOLEAN, or a time
+   * with an interval; or null.
    */
   private static @Nullable DataType lenient(DataType converted, DataType other) {
     if (Casts.isInteger(converted) && other.kind() == TypeKind.BOOLEAN) {
       return other;
+    }
+    if (converted.kind() == TypeKind.TIME && Parameters.isAnyInterval(other)) {
+      return DataType.INTERVAL;
     }
     if (!Casts.isText(converted) || Casts.context(converted, other) != CastContext.LENIENT) {
       return null;

@@ -207,8 +207,10 @@ public final class Expressions {
 
   /** The same for a conversion of a literal, whose errors are those of the statement. */
   RexNode literal(RexNode text, RelDataType result) {
-    return folder.fold(
-        builder.makeCall(result, new ConversionOperator(result, false), List.of(text)));
+    RexNode value =
+        folder.fold(builder.makeCall(result, new ConversionOperator(result, false), List.of(text)));
+    folder.check(value);
+    return value;
   }
 
   /** A condition that is NULL if an operand is. */

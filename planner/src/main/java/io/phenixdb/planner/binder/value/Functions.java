@@ -60,6 +60,7 @@ public final class Functions {
     Map<String, Form> forms = new HashMap<>();
     OperatorForms.addTo(forms);
     ValueForms.addTo(forms);
+    CastForms.addTo(forms);
     DatetimeForms.addTo(forms);
     JsonForms.addTo(forms);
     StandardForms.addTo(forms);

@@ -45,6 +45,9 @@ final class OperatorForms {
     forms.put(
         "MOD",
         Form.of(2, (functions, call) -> arithmetic(functions, call, ArithmeticOperator.MODULO)));
+    for (String name : List.of("BITAND", "BITOR", "BITXOR")) {
+      forms.put(name, Form.of(2, OperatorForms::bitwise));
+    }
     forms.put("||", OperatorForms::concatenation);
     for (String name : List.of("HAMMING_DISTANCE", "JACCARD_DISTANCE", "<~>", "<%>")) {
       forms.put(name, Form.of(2, OperatorForms::ofBits));
@@ -80,6 +83,21 @@ final class OperatorForms {
     return call.size() == 1 && isWords(call.get(0))
         ? functions.call(call.renamed("$TS_LENGTH"))
         : null;
+  }
+
+  /** An untyped operand of a bit operator has the type of the integer beside it. */
+  private static @Nullable RexNode bitwise(Functions functions, Call call) {
+    for (int side = 0; side < 2; side++) {
+      if (Casts.isInteger(call.type(side)) && Expressions.isFlexible(call.get(1 - side))) {
+        DataType type = call.type(side);
+        return functions.declared(
+            call.to(
+                call.name(),
+                functions.coercion().convert(call.get(0), type),
+                functions.coercion().convert(call.get(1), type)));
+      }
+    }
+    return null;
   }
 
   /** Two string literals of digits are bit strings. */
@@ -124,10 +142,13 @@ final class OperatorForms {
     return value;
   }
 
-  /** The sums with a time with time zone are declared for one order of their operands. */
+  /** The sums with a TIMETZ or with an address are declared for one order of their operands. */
   private static boolean isDeclaredReversed(DataType left, DataType right) {
+    if (right.is(ExtendedKind.INET) || right.is(ExtendedKind.CIDR)) {
+      return Casts.isInteger(left);
+    }
     return right.is(ExtendedKind.TIMETZ)
-        ? Parameters.isAnyInterval(left)
+        ? Parameters.isAnyInterval(left) || left.kind() == TypeKind.TIME
         : left.is(ExtendedKind.TIMETZ) && right.kind() == TypeKind.DATE;
   }
 
@@ -181,13 +202,9 @@ final class OperatorForms {
     }
     for (int side = 0; side < 2; side++) {
       if (call.type(side).component() != null) {
-        String other = call.text(1 - side);
-        boolean element =
-            other != null && !other.strip().startsWith("{") && !other.strip().startsWith("[");
-        boolean untyped = Expressions.isFlexible(call.get(1 - side));
-        return element
-            ? functions.call(call.renamed(side == 0 ? "ARRAY_APPEND" : "ARRAY_PREPEND"))
-            : untyped ? functions.call(call.renamed("ARRAY_CAT")) : null;
+        return Expressions.isFlexible(call.get(1 - side))
+            ? functions.call(call.renamed("ARRAY_CAT"))
+            : null;
       }
     }
     if (call.type(0).is(ExtendedKind.LTREE) || call.type(1).is(ExtendedKind.LTREE)) {

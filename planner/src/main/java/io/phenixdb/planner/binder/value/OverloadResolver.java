@@ -1,5 +1,7 @@
 package io.phenixdb.planner.binder.value;
 
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import java.util.Set;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 import static java.util.Objects.requireNonNull;
 
@@ -40,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class OverloadResolver {
   /** The distance from a string literal to an extended type: any other reading comes first. */
   private static final int UNLIKELY = 100;
+
+  /** These make an array of the elements of all their arguments. */
+  private static final Set<Object> BUILD_ARRAYS =
+      Set.of(ArrayFunction.ARRAY_APPEND, ArrayFunction.ARRAY_PREPEND, ArrayFunction.ARRAY_CONCAT);
 
   private final Coercion coercion;
   private final CommonTypes commonTypes;
@@ -224,6 +230,9 @@ public final class OverloadResolver {
     if (belongs(given, parameter)) {
       return new Cost(0, 0, parameter.equals(Parameters.ANY) ? 2 : 1);
     }
+    if (isDuration(given, parameter)) {
+      return new Cost(0, 1, Casts.distance(given, DataType.INTERVAL));
+    }
     DataType wanted = Parameters.concrete(parameter);
     CastContext context =
         parameter.equals(Parameters.ANY_ARRAY) || parameter.equals(Parameters.ANY_VECTOR)
@@ -240,6 +249,11 @@ public final class OverloadResolver {
             || (Casts.isText(given) && Casts.isText(wanted));
     return new Cost(
         context == CastContext.LENIENT ? 1 : 0, exact ? 0 : 1, Casts.distance(given, wanted));
+  }
+
+  /** Whether a time is passed for an interval, which is then its distance from midnight. */
+  private static boolean isDuration(DataType given, DataType parameter) {
+    return given.kind() == TypeKind.TIME && parameter.equals(Parameters.ANY_INTERVAL);
   }
 
   /** Whether a parameter stands for a category of types, and takes this one as it is. */
@@ -296,15 +310,21 @@ public final class OverloadResolver {
       common = requireNonNull(common(overload, common, make.type(DataType.VARCHAR, false)));
     }
     boolean padded = TypeMapping.dataType(common).kind() == TypeKind.CHAR;
-    return SqlTypeUtil.isCharacter(common) && Casts.isText(TypeMapping.dataType(common)) && !padded
-        ? make.type(DataType.VARCHAR, false)
-        : common;
+    if (!SqlTypeUtil.isCharacter(common) || !Casts.isText(TypeMapping.dataType(common)) || padded) {
+      return common;
+    }
+    boolean varchar =
+        BUILD_ARRAYS.contains(overload.function()) && CommonTypes.staysVarchar(arguments);
+    return make.type(varchar ? CommonTypes.LONGEST_VARCHAR : DataType.VARCHAR, false);
   }
 
   /** A function with a fixed result type only compares its elements. */
   private @Nullable RelDataType common(Overload<?> overload, RelDataType left, RelDataType right) {
-    return overload.result() instanceof ResultType.Fixed
-        ? commonTypes.of(left, right)
+    if (overload.result() instanceof ResultType.Fixed) {
+      return commonTypes.of(left, right);
+    }
+    return CommonTypes.staysReal(List.of(TypeMapping.dataType(left), TypeMapping.dataType(right)))
+        ? make.type(DataType.REAL, false)
         : commonTypes.holding(left, right);
   }
 
@@ -330,6 +350,9 @@ public final class OverloadResolver {
     }
     if (given.kind() != TypeKind.NULL && belongs(given, parameter)) {
       return argument;
+    }
+    if (isDuration(given, parameter)) {
+      return coercion.convert(argument, DataType.INTERVAL);
     }
     if (parameter.equals(Parameters.ANY)) {
       return coercion.resolved(argument);

@@ -105,35 +105,15 @@ final class ValueForms {
     }
     forms.put("SIGN", Form.of(1, ValueForms::sign));
     forms.put("AGE", ValueForms::age);
-    for (ExtendedKind kind :
-        List.of(
-            ExtendedKind.INET,
-            ExtendedKind.CIDR,
-            ExtendedKind.MACADDR,
-            ExtendedKind.CITEXT,
-            ExtendedKind.PG_LSN)) {
-      forms.put(
-          kind.name(),
-          Form.of(
-              1,
-              (functions, call) ->
-                  functions
-                      .coercion()
-                      .cast(
-                          call.get(0),
-                          functions.make().type(DataType.of(kind), false),
-                          false,
-                          call.place())));
-    }
   }
 
   /**
-   * PostgreSQL rounds an integer as a double, so that a division of the result keeps its fraction.
-   * With a number of digits, it rounds as a NUMERIC.
+   * PostgreSQL rounds an integer or a REAL as a double, so that a division of the result keeps its
+   * fraction. With a number of digits, it rounds an integer as a NUMERIC.
    */
   static @Nullable RexNode rounded(Functions functions, Call call) {
     Coercion coercion = functions.coercion();
-    if (call.size() == 1 && Casts.isInteger(call.type(0))) {
+    if (call.size() == 1 && becomesDouble(call.type(0))) {
       return functions.declared(
           call.to(call.name(), coercion.convert(call.get(0), DataType.DOUBLE)));
     }
@@ -143,6 +123,11 @@ final class ValueForms {
         ? functions.declared(
             call.to(call.name(), coercion.convert(call.get(0), DataType.NUMERIC), call.get(1)))
         : ofDecimal(functions, call);
+  }
+
+  /** Whether PostgreSQL rounds the numbers of a type, and takes their sign, as doubles. */
+  private static boolean becomesDouble(DataType type) {
+    return Casts.isInteger(type) || type.kind() == TypeKind.REAL;
   }
 
   /** A call with an integer as a DECIMAL, where PostgreSQL has the function only for NUMERIC. */
@@ -157,15 +142,15 @@ final class ValueForms {
   }
 
   /**
-   * In PostgreSQL the sign of a decimal has no fractional digits, and that of an integer is a
-   * double.
+   * In PostgreSQL the sign of a decimal has no fractional digits, and that of an integer or a
+   * REAL is a double.
    */
   private static @Nullable RexNode sign(Functions functions, Call call) {
-    boolean integer = Casts.isInteger(call.type(0));
-    return (integer || call.type(0).kind() == TypeKind.DECIMAL)
+    boolean inexact = becomesDouble(call.type(0));
+    return (inexact || call.type(0).kind() == TypeKind.DECIMAL)
         ? functions
             .coercion()
-            .convert(functions.declared(call), integer ? DataType.DOUBLE : DataType.decimal(1, 0))
+            .convert(functions.declared(call), inexact ? DataType.DOUBLE : DataType.decimal(1, 0))
         : null;
   }
 
@@ -298,7 +283,8 @@ final class ValueForms {
     boolean unpadded =
         call.type(0).kind() == TypeKind.CHAR
             && !Expressions.isFlexible(call.get(1))
-            && call.type(1).kind() == TypeKind.VARCHAR;
+            && call.type(1).kind() == TypeKind.VARCHAR
+            && !functions.coercion().padding().isComparedAsChar(call.get(1));
     RexNode first = unpadded ? pair.left() : promoted(functions.coercion(), call);
     if (!Expressions.isFlexible(first)
         && !pair.left().equals(first)

@@ -34,10 +34,10 @@ public enum EncodingFunction implements ScalarFunction {
   /** The text with its Unicode escapes replaced by characters. */
   UNISTR(takes(VARCHAR).gives(VARCHAR)),
   /** Arguments: binary, position from 0. */
-  GET_BYTE(takes(VARBINARY, BIGINT).gives(INTEGER)),
+  GET_BYTE(takes(VARBINARY, INTEGER).gives(INTEGER)),
   /** Arguments: binary, position from 0; the bits of a byte count from the least significant. */
   GET_BIT(takes(VARBINARY, BIGINT).gives(INTEGER)),
-  SET_BYTE(takes(VARBINARY, BIGINT, INTEGER).gives(VARBINARY)),
+  SET_BYTE(takes(VARBINARY, INTEGER, INTEGER).gives(VARBINARY)),
   SET_BIT(takes(VARBINARY, BIGINT, INTEGER).gives(VARBINARY)),
   /** Arguments: binary, the bytes to remove from both ends. */
   TRIM_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("BTRIM").hidden()),

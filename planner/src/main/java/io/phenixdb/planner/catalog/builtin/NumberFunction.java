@@ -31,7 +31,7 @@ public enum NumberFunction implements ScalarFunction {
   BIT_XOR(takes(WHOLE, WHOLE).gives(WIDEST).named("BITXOR").hidden()),
   BIT_NOT(takes(WHOLE).gives(typeOf(0)).named("BITNOT").hidden()),
   SHIFT_LEFT(takes(WHOLE, WHOLE).gives(typeOf(0)).named("LEFTSHIFT").hidden()),
-  SHIFT_RIGHT(takes(WHOLE, WHOLE).gives(WIDEST).named("RIGHTSHIFT").hidden()),
+  SHIFT_RIGHT(takes(WHOLE, WHOLE).gives(typeOf(0)).named("RIGHTSHIFT").hidden()),
   /** The quotient without its fraction. */
   INTEGER_QUOTIENT(takes(NUMBER, NUMBER).gives(QUOTIENT).named("DIV")),
   GCD(takes(BIGINT, BIGINT).gives(BIGINT)),

@@ -106,14 +106,14 @@ public enum SearchFunction implements ScalarFunction {
   UNTYPED_MATCHES(
       takes(VARCHAR, VARCHAR).gives(BOOLEAN).nullable().named("JSON_PATH_MATCHED").hidden()),
   /** How well words fit a query. Arguments: words, query [, normalization]. */
-  TS_RANK(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(DOUBLE)),
+  TS_RANK(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(REAL)),
   /** The same by cover density. */
   TS_RANK_CD(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(REAL)),
   /** The same two with the weights of the classes D, C, B and A as first argument. */
   WEIGHTED_RANK(
       takes(array(DOUBLE), VARCHAR, VARCHAR, INTEGER)
           .requiring(3)
-          .gives(DOUBLE)
+          .gives(REAL)
           .named("TS_RANK")
           .hidden()),
   WEIGHTED_RANK_CD(

@@ -91,7 +91,7 @@ public enum TextFunction implements ScalarFunction {
           .or(takes(NUMBER, VARCHAR).gives(VARCHAR))
           .nullable()),
   /** Arguments: text, format of PostgreSQL. */
-  TO_NUMBER(takes(VARCHAR, VARCHAR).gives(DataType.NUMERIC)),
+  TO_NUMBER(takes(VARCHAR, VARCHAR).gives(DataType.NUMERIC).nullable()),
   /** Arguments: format with places such as %s, %2$I and %-5L, values. */
   FORMAT(takes(VARCHAR, ANY).repeating().gives(VARCHAR).nullable().seesNulls()),
   /** Arguments: a format, an array of the texts of its values. */

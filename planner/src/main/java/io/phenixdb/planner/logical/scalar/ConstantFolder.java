@@ -62,6 +62,22 @@ public final class ConstantFolder {
         : node;
   }
 
+  /**
+   * Evaluates the conversion of a literal that stays in the plan, unless it depends on the session.
+   *
+   * @throws DatabaseException if the literal is no value of its type
+   */
+  public void check(RexNode conversion) {
+    if (!isValue(conversion)
+        && lowering.lower(conversion) instanceof Expression.Cast cast
+        && cast.type().extension() != null
+        && cast.type().row() == null
+        && !Immutability.readsSessionText(cast)
+        && Immutability.isImmutable(cast)) {
+      var _ = evaluation.evaluate(cast);
+    }
+  }
+
   /** Other functions can take long or give large results; the executor computes those. */
   private static boolean isFoldable(Expression expression) {
     boolean cheap =

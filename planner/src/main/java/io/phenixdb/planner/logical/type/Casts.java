@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.type;
 
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
@@ -117,6 +118,13 @@ public final class Casts {
     }
     List<TypeKind> order = NUMBERS.contains(from.kind()) ? NUMBERS : MOMENTS;
     return Math.max(1, order.indexOf(to.kind()) - order.indexOf(from.kind()));
+  }
+
+  /** Whether a conversion makes NULL of some value: of JSON's null, or of an infinite timestamp. */
+  public static boolean mayGiveNull(DataType from, DataType to) {
+    return from.equals(DataType.JSONB)
+        ? to.isNumeric() || to.kind() == TypeKind.BOOLEAN
+        : isTimestamp(from) && (to.kind() == TypeKind.TIME || to.is(ExtendedKind.TIMETZ));
   }
 
   /** Whether a type is CHAR or VARCHAR. */

@@ -72,7 +72,7 @@ final class WordListScanner {
 
   private int afterPlain(int start) {
     int at = start;
-    for (int c = charAt(at); c >= 0 && c != ':' && c != '\'' && !isBlank(c); c = charAt(at)) {
+    for (int c = charAt(at); c >= 0 && c != ':' && !isBlank(c); c = charAt(at)) {
       at = Math.min(text.length(), at + (c == '\\' ? 2 : 1));
     }
     return at;
