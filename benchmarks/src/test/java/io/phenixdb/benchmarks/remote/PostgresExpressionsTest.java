@@ -17,7 +17,6 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,21 +37,11 @@ class PostgresExpressionsTest {
   private static final double MIN_EQUAL_SHARE = 0.5;
 
   /**
-   * Functions that PostgreSQL cannot judge. Drawing them would change all later expressions, and
-   * the known differences cover only those of the default seed.
+   * Release 18 judges the expressions that begin so. PostgreSQL 15 miscomputes {@code width_bucket}
+   * near a bound, and refuses to cast a JSON null to a number or a truth value.
    */
-  private static final Set<String> NOT_IN_POSTGRES =
-      Set.of(
-          "DELTA",
-          "RATE",
-          "TIME_DELTA",
-          "NUM_ELEMENTS",
-          "NUM_CHANGES",
-          "NUM_RESETS",
-          "INTERPOLATED_DELTA",
-          "INTERPOLATED_RATE",
-          "DURATION_IN",
-          "INTERPOLATED_DURATION_IN");
+  private static final Predicate<String> OF_RELEASE_18 =
+      Pattern.compile("^(WIDTH_BUCKET|CAST\\(CAST\\('null' AS jsonb\\) AS )").asPredicate();
 
   private static Predicate<String> knownDifferences() throws IOException {
     try (InputStream in =
@@ -66,9 +55,9 @@ class PostgresExpressionsTest {
     }
   }
 
-  private static ExpressionCampaign compare(TestPostgres postgres, long seed, int count)
+  private static ExpressionCampaign compare(TestPostgres postgres, long seed, int count, Predicate<String> judged)
       throws Exception {
-    ExpressionCampaign campaign = new ExpressionCampaign(seed, NOT_IN_POSTGRES);
+    ExpressionCampaign campaign = new ExpressionCampaign(seed);
     try (postgres;
         DatabaseServer phenix = DatabaseServer.phenixForPostgres()) {
       try (Connection owner = DriverManager.getConnection(postgres.url("postgres"));
@@ -80,23 +69,17 @@ class PostgresExpressionsTest {
       String texts = "&prepareThreshold=0";
       try (Connection reference = DriverManager.getConnection(postgres.url("expressions") + texts);
           Connection database = DriverManager.getConnection(phenix.url() + texts)) {
-        campaign.compareWithPostgres(database, reference, count);
+        campaign.compareWithPostgres(database, reference, count, judged);
       }
     }
     return campaign;
   }
 
-  /**
-   * The differences, each after its kind. PostgreSQL 15 miscomputes {@code width_bucket} near a
-   * bound, so release 18 judges that function.
-   */
+  /** The differences, each after its kind. */
   private static List<String> differences(ExpressionCampaign usual, ExpressionCampaign release18) {
-    Predicate<String> isBucket = example -> example.startsWith("WIDTH_BUCKET");
     return Arrays.stream(Difference.values())
         .flatMap(kind ->
-            Stream.concat(
-                    usual.found(kind).stream().filter(isBucket.negate()),
-                    release18.found(kind).stream().filter(isBucket))
+            Stream.concat(usual.found(kind).stream(), release18.found(kind).stream())
                 .map(example -> kind + " " + example))
         .toList();
   }
@@ -107,16 +90,16 @@ class PostgresExpressionsTest {
     assumeTrue(TestPostgres.version18().isPresent(), "PHENIX_POSTGRES_18_BIN is not set");
     long seed = Long.getLong("phenix.test.seed", 39);
     int count = 5_000 * Integer.getInteger("phenix.test.scale", 1);
-    ExpressionCampaign campaign = compare(TestPostgres.startWithDefaults(), seed, count);
+    ExpressionCampaign campaign = compare(TestPostgres.startWithDefaults(), seed, count, OF_RELEASE_18.negate());
     ExpressionCampaign release18 =
-        compare(TestPostgres.start(TestPostgres.version18().orElseThrow()), seed, count);
+        compare(TestPostgres.start(TestPostgres.version18().orElseThrow()), seed, count, OF_RELEASE_18);
     Files.createDirectories(Path.of(REPORT).getParent());
     List<String> differences = differences(campaign, release18);
     Files.write(Path.of(REPORT), differences);
     assertEquals(
         "", String.join("\n", differences.stream().filter(knownDifferences().negate()).toList()));
     assertTrue(
-        campaign.equalValues() >= count * MIN_EQUAL_SHARE,
-        campaign.equalValues() + " equal values of " + count);
+        campaign.equalValues() >= Math.max(count, campaign.compared()) * MIN_EQUAL_SHARE,
+        campaign.equalValues() + " equal values of " + campaign.compared());
   }
 }

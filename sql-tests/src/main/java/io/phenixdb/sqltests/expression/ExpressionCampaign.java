@@ -1,5 +1,7 @@
 package io.phenixdb.sqltests.expression;
 
+import java.util.function.Predicate;
+import java.util.LinkedHashMap;
 import io.phenixdb.sqltests.expression.ExpressionRunner.Outcome;
 import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import java.sql.Connection;
@@ -36,15 +38,24 @@ public final class ExpressionCampaign {
   /** So many expressions share a time zone, and if possible a query. */
   private static final int BATCH_SIZE = 24;
 
-  private final ExpressionGenerator generator;
-  private final Set<String> meaningless = new HashSet<>();
+  /** An operation is given up after so many expressions in a row that have no meaning. */
+  private static final int MAX_ATTEMPTS = 200;
+
+  /** An expression, and what the reference gave for it. */
+  private record Judged(RandomExpression expression, Outcome outcome) {}
+
+  /** What the expressions of one query have in common. */
+  private record Batch(Form form, String zone) {}
+
+  private final long seed;
   private final Map<Difference, Map<String, String>> examples = new EnumMap<>(Difference.class);
 
+  private int compared;
   private int equalValues;
 
-  /** A campaign whose expressions follow from a seed, and call none of some functions. */
-  public ExpressionCampaign(long seed, Set<String> omitted) {
-    this.generator = new ExpressionGenerator(seed, omitted);
+  /** A campaign whose expressions follow from a seed. */
+  public ExpressionCampaign(long seed) {
+    this.seed = seed;
   }
 
   /**
@@ -60,81 +71,112 @@ public final class ExpressionCampaign {
     return equalValues;
   }
 
-  /** Compares this many valid expressions over columns with the same over constants. */
+  /** How many expressions were compared. */
+  public int compared() {
+    return compared;
+  }
+
+  /** Compares about this many valid expressions over columns with the same over constants. */
   public void compareConstantsWithColumns(Connection database, int count) throws SQLException {
     ExpressionRunner runner = new ExpressionRunner(database);
-    String zone = generator.nextZone();
-    for (int done = 0, drawn = 1; done < count; drawn++) {
-      zone = drawn % BATCH_SIZE == 0 ? generator.nextZone() : zone;
-      RandomExpression expression = next(zone);
-      Outcome ofColumns = runner.run(expression, Form.COLUMN);
-      if (ofColumns.isRefusal() && !ofColumns.state().equals("0A000")) {
-        meaningless.add(expression.shape());
-      } else {
-        Form form = done++ % 4 == 0 ? Form.TYPED_PARAMETER : Form.LITERAL;
-        Outcome ofConstants = runner.run(expression, form);
-        // A constant NULL spares the conversion of the other operand, which may fail. The result is
-        // then NULL, or for BETWEEN the error of the other bound's conversion.
-        boolean spared =
-            (ofConstants.failed()
-                    ? ofConstants.state().startsWith("22")
-                        && expression.toString().contains(" BETWEEN ")
-                    : ofConstants.text() == null)
-                && ofColumns.state().startsWith("22")
-                && expression.toString().contains("NULL AS");
-        if (!spared) {
-          compare(expression, form, ofConstants, ofColumns, runner);
+    Predicate<Outcome> isValid = outcome -> !outcome.isRefusal() || outcome.state().equals("0A000");
+    for (ExpressionGenerator generator : ExpressionGenerator.all(seed)) {
+      for (int left = generator.nextCount(count); left > 0; left--) {
+        Judged ofColumns = nextValid(generator, Form.COLUMN, runner, isValid);
+        if (ofColumns == null) {
+          break;
+        }
+        Form form = generator.nextForm();
+        form = form == Form.TYPED_PARAMETER ? form : Form.LITERAL;
+        Outcome ofConstants = runner.run(ofColumns.expression(), form);
+        if (!isSpared(ofConstants, ofColumns)) {
+          compare(ofColumns.expression(), form, ofConstants, ofColumns.outcome(), runner);
         }
       }
     }
   }
 
-  /** Compares this many expressions that are valid in PostgreSQL, cycling through all forms. */
-  public void compareWithPostgres(Connection database, Connection postgres, int count)
+  /**
+   * A constant NULL spares the conversion of the other operand, which may fail. The result is then
+   * NULL, or for BETWEEN the error of the other bound's conversion.
+   */
+  private static boolean isSpared(Outcome ofConstants, Judged ofColumns) {
+    String expression = ofColumns.expression().toString();
+    return (ofConstants.failed()
+            ? ofConstants.state().startsWith("22") && expression.contains(" BETWEEN ")
+            : ofConstants.text() == null)
+        && ofColumns.outcome().state().startsWith("22")
+        && expression.contains("NULL AS");
+  }
+
+  /**
+   * Draws about this many expressions that are valid in PostgreSQL, in all forms, and compares
+   * some.
+   *
+   * @param wanted chooses the expressions to compare, by their texts with constants
+   */
+  public void compareWithPostgres(Connection database, Connection postgres, int count, Predicate<String> wanted)
       throws SQLException {
     ExpressionRunner runner = new ExpressionRunner(database);
     ExpressionRunner reference = new ExpressionRunner(postgres);
-    Form[] forms = Form.values();
-    Set<String> refused = new HashSet<>(); // These would make their batch fail.
-    for (int done = 0, batch = 0; done < count; batch++) {
-      Form form = forms[batch % forms.length];
-      String zone = generator.nextZone();
-      List<RandomExpression> valid = new ArrayList<>();
-      List<Outcome> values = new ArrayList<>();
-      while (valid.size() < BATCH_SIZE && done < count) {
-        RandomExpression expression = next(zone);
-        Outcome expected = reference.run(expression, form);
-        // PostgreSQL fails internally for some arguments, such as a number for a dictionary.
-        if (expected.isRefusal() || expected.state().startsWith("XX")) {
-          if (form == Form.COLUMN) {
-            meaningless.add(expression.shape());
-          }
+    // PostgreSQL fails internally for some arguments, such as a number for a dictionary.
+    Predicate<Outcome> isValid =
+        outcome -> !outcome.isRefusal() && !outcome.state().startsWith("XX");
+    Map<Batch, List<Judged>> batches = new LinkedHashMap<>();
+    for (ExpressionGenerator generator : ExpressionGenerator.all(seed)) {
+      for (int left = generator.nextCount(count); left > 0; left--) {
+        Form form = generator.nextForm();
+        Judged judged = nextValid(generator, form, reference, isValid);
+        if (judged == null) {
+          break;
+        } else if (!wanted.test(judged.expression().toString())) {
+          continue;
+        } else if (judged.outcome().failed()) {
+          compareBatch(List.of(judged), form, runner, reference);
           continue;
         }
-        done++;
-        if (expected.failed() || refused.contains(expression.shape())) {
-          compare(expression, form, runner.run(expression, form), expected, reference);
-        } else {
-          valid.add(expression);
-          values.add(expected);
+        List<Judged> batch =
+            batches.computeIfAbsent(
+                new Batch(form, judged.expression().zone()), _ -> new ArrayList<>());
+        batch.add(judged);
+        if (batch.size() == BATCH_SIZE) {
+          compareBatch(batch, form, runner, reference);
+          batch.clear();
         }
       }
-      List<Outcome> actual = runner.run(valid, form);
-      for (int i = 0; i < valid.size(); i++) {
-        compare(valid.get(i), form, actual.get(i), values.get(i), reference);
-        if (actual.get(i).isRefusal()) {
-          refused.add(valid.get(i).shape());
-        }
-      }
+    }
+    for (Map.Entry<Batch, List<Judged>> rest : batches.entrySet()) {
+      compareBatch(rest.getValue(), rest.getKey().form(), runner, reference);
     }
   }
 
-  private RandomExpression next(String zone) {
-    RandomExpression expression = generator.next(zone);
-    while (meaningless.contains(expression.shape())) {
-      expression = generator.next(zone);
+  /** An operation's next expression that has a meaning for the reference, or null. */
+  private @Nullable Judged nextValid(
+      ExpressionGenerator generator,
+      Form form,
+      ExpressionRunner reference,
+      Predicate<Outcome> isValid)
+      throws SQLException {
+    Set<String> meaningless = new HashSet<>();
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      RandomExpression expression = generator.next();
+      if (meaningless.add(expression.shape())) {
+        Outcome outcome = reference.run(expression, form);
+        if (isValid.test(outcome)) {
+          return new Judged(expression, outcome);
+        }
+      }
     }
-    return expression;
+    return null;
+  }
+
+  private void compareBatch(
+      List<Judged> batch, Form form, ExpressionRunner runner, ExpressionRunner reference)
+      throws SQLException {
+    List<Outcome> actual = runner.run(batch.stream().map(Judged::expression).toList(), form);
+    for (int i = 0; i < batch.size(); i++) {
+      compare(batch.get(i).expression(), form, actual.get(i), batch.get(i).outcome(), reference);
+    }
   }
 
   private void compare(
@@ -143,6 +185,7 @@ public final class ExpressionCampaign {
       Outcome actual,
       Outcome expected,
       ExpressionRunner reference) {
+    compared++;
     Difference difference = difference(actual, expected);
     if (difference != null) {
       String example = expression + " as " + form + " gave " + actual + ", not " + expected;

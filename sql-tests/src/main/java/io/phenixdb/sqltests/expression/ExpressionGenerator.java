@@ -1,5 +1,7 @@
 package io.phenixdb.sqltests.expression;
 
+import io.phenixdb.sqltests.expression.RandomExpression.Form;
+import org.jspecify.annotations.Nullable;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.builtin.ExtendedFunction;
@@ -13,14 +15,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws expressions. The functions are those that the planner declares, so a new one is tested
- * without a change here. Confined to one thread.
+ * Draws the expressions of one operation: a cast, an operator, a special form or a variant of a
+ * function. The functions are those that the planner declares, so a new one is tested without a
+ * change here. Each operation has its own random numbers, so its sample does not depend on which
+ * other operations exist. Confined to one thread.
  */
 final class ExpressionGenerator {
   private static final List<String> ZONES =
@@ -61,19 +66,46 @@ final class ExpressionGenerator {
           "CRYPT",
           "TIMESTAMPDIFF");
 
-  private final Random random;
-  private final List<Call> calls;
+  /** An operation gets as many expressions as its weight in a sample of this size. */
+  private static final double WEIGHED_SAMPLE_SIZE = 1_000;
 
-  /** A function by one of its names. */
-  private record Call(String name, Parameters parameters) {}
+  private static final int CALL_WEIGHT = 3;
+  private static final int CAST_WEIGHT = 3;
+  private static final int FORM_WEIGHT = 7;
+  private static final int SYMBOL_WEIGHT = 14;
 
-  ExpressionGenerator(long seed, Set<String> omitted) {
-    this.random = new Random(seed);
-    this.calls = calls().stream().filter(call -> !omitted.contains(call.name())).toList();
+  private final String operation;
+  private final @Nullable Parameters parameters;
+  private final int weight;
+  private final RandomGenerator random;
+
+  /**
+   * A generator for one operation.
+   *
+   * @param operation a template, or the name of a function
+   * @param parameters null unless the operation is a function
+   */
+  private ExpressionGenerator(
+      long seed, String operation, @Nullable Parameters parameters, int weight) {
+    this.operation = operation;
+    this.parameters = parameters;
+    this.weight = weight;
+    String identity = parameters == null ? operation : operation + parameters.types();
+    this.random = new SplittableRandom((seed << Integer.SIZE) + identity.hashCode());
   }
 
-  private static List<Call> calls() {
-    List<Call> calls = new ArrayList<>();
+  /** A generator for each operation. */
+  static List<ExpressionGenerator> all(long seed) {
+    List<ExpressionGenerator> all = new ArrayList<>();
+    for (String type : TYPES) {
+      all.add(new ExpressionGenerator(seed, "CAST({} AS " + type + ")", null, CAST_WEIGHT));
+    }
+    for (String symbol : SYMBOLS) {
+      all.add(new ExpressionGenerator(seed, "{} " + symbol + " {}", null, SYMBOL_WEIGHT));
+    }
+    for (String form : FORMS) {
+      all.add(new ExpressionGenerator(seed, form, null, FORM_WEIGHT));
+    }
     for (ScalarFunction function :
         Stream.concat(ScalarFunction.all().stream(), ExtendedFunction.all().stream()).toList()) {
       if (function.isSteadyFor(Stability.STATEMENT)
@@ -83,26 +115,27 @@ final class ExpressionGenerator {
             if (Character.isLetter(name.charAt(0))
                 && !LEFT_OUT.contains(name)
                 && !variant.parameters().types().isEmpty()) {
-              calls.add(new Call(name, variant.parameters()));
+              all.add(new ExpressionGenerator(seed, name, variant.parameters(), CALL_WEIGHT));
             }
           }
         }
       }
     }
-    return calls;
+    return all;
   }
 
-  String nextZone() {
-    return any(ZONES);
+  /** Draws how many expressions this operation has in a sample of about {@code sampleSize}. */
+  int nextCount(int sampleSize) {
+    return (int) (weight * (sampleSize / WEIGHED_SAMPLE_SIZE) + random.nextDouble());
   }
 
-  RandomExpression next(String zone) {
-    return switch (random.nextInt(8)) {
-      case 0 -> over("CAST({} AS " + any(TYPES) + ")", zone);
-      case 1, 2, 3 -> over("{} " + any(SYMBOLS) + " {}", zone);
-      case 4 -> over(any(FORMS), zone);
-      default -> call(any(calls), zone);
-    };
+  Form nextForm() {
+    return any(List.of(Form.values()));
+  }
+
+  RandomExpression next() {
+    String zone = any(ZONES);
+    return parameters == null ? over(operation, zone) : call(parameters, zone);
   }
 
   /** Operands are mostly of one type, or of types that stand near each other in the table. */
@@ -118,15 +151,14 @@ final class ExpressionGenerator {
     return new RandomExpression(template, operands, zone);
   }
 
-  private RandomExpression call(Call call, String zone) {
-    Parameters parameters = call.parameters();
+  private RandomExpression call(Parameters parameters, String zone) {
     int most = parameters.types().size() + (parameters.variadic() ? 1 : 0);
     List<EdgeValue> operands =
         IntStream.range(0, random.nextInt(Math.max(1, parameters.required()), most + 1))
             .mapToObj(i -> value(typeFor(parameters.type(i))))
             .toList();
     return new RandomExpression(
-        call.name() + "(" + String.join(", ", Collections.nCopies(operands.size(), "{}")) + ")",
+        operation + "(" + String.join(", ", Collections.nCopies(operands.size(), "{}")) + ")",
         operands,
         zone);
   }

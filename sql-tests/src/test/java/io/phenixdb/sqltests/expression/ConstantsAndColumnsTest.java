@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ class ConstantsAndColumnsTest {
   }
 
   private static void check(long seed, int count) throws SQLException {
-    ExpressionCampaign campaign = new ExpressionCampaign(seed, Set.of());
+    ExpressionCampaign campaign = new ExpressionCampaign(seed);
     try (Connection database = DriverManager.getConnection("jdbc:phenix:mem:")) {
       campaign.compareConstantsWithColumns(database, count);
     }
