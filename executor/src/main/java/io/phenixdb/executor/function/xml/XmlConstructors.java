@@ -43,7 +43,8 @@ final class XmlConstructors {
     return start + (content == null ? "/>" : ">" + content + "</" + name + ">");
   }
 
-  private static String attribute(String escaped) {
+  /** Character data as the value of an attribute. */
+  static String attribute(String escaped) {
     return escaped.replace("\"", "&quot;").replace("\n", "&#10;").replace("\t", "&#9;");
   }
 

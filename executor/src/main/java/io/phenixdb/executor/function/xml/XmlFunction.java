@@ -97,14 +97,9 @@ public enum XmlFunction implements ComputedFunction {
       case XMLSERIALIZE -> serialized(XmlText.decode(args.value(1, row)), args.longAt(0, row) != 0);
       case XML_IS_WELL_FORMED -> XmlText.fault(args.string(0, row), false) == null;
       case XML_IS_WELL_FORMED_DOCUMENT -> XmlText.fault(args.string(0, row), true) == null;
-      case XPATH -> {
-        XmlPath path = path(args, 0, row);
-        yield path.select(document(args, row)).stream()
-            .map(path::markup)
-            .map(XmlText::encode)
-            .toList();
-      }
-      case XPATH_EXISTS -> !path(args, 0, row).select(document(args, row)).isEmpty();
+      case XPATH ->
+          selected(args, row).stream().map(item -> XmlText.encode(XmlPath.markup(item))).toList();
+      case XPATH_EXISTS -> !selected(args, row).isEmpty();
       case XML_TABLE_COLUMN -> args.isNull(1, row) ? null : column(args, row);
     };
   }
@@ -120,8 +115,11 @@ public enum XmlFunction implements ComputedFunction {
     return text;
   }
 
-  private static Node document(Arguments args, int row) {
-    return XmlText.document(XmlText.decode(args.value(1, row)));
+  /** What the path in the first argument selects in the document of the second. */
+  private List<?> selected(Arguments args, int row) {
+    return path(args, 0, row)
+        .select(
+            XmlText.document(XmlText.decode(args.value(1, row))), args.context()::checkCancelled);
   }
 
   private XmlPath path(Arguments args, int argument, int row) {
@@ -152,35 +150,30 @@ public enum XmlFunction implements ComputedFunction {
     public XmlPath read(String path) {
       return new XmlPath(path, names);
     }
-
-    @Override
-    public boolean isThreadSafe() {
-      return false;
-    }
   }
 
   private List<@Nullable String> column(Arguments args, int row) {
     XmlPath column = path(args, 3, row);
     boolean required = Objects.equals(args.boxed(5, row), 1L);
     List<@Nullable String> values = new ArrayList<>();
-    for (Object item : path(args, 0, row).select(document(args, row))) {
+    for (Object item : selected(args, row)) {
       args.context().checkCancelled();
       if (item instanceof Node node) {
-        List<Object> found = column.selectIn(node);
+        List<?> found = column.select(node, args.context()::checkCancelled);
         if (found.isEmpty() && required) {
           throw new DatabaseException(
               SqlState.NULL_VALUE_NOT_ALLOWED,
               "the path " + args.string(3, row) + " of a NOT NULL column finds nothing");
         }
-        values.add(found.isEmpty() ? null : cell(found, column, args.type(4)));
+        values.add(found.isEmpty() ? null : cell(found, args.type(4)));
       }
     }
     return values;
   }
 
-  private static String cell(List<Object> found, XmlPath column, DataType type) {
+  private static String cell(List<?> found, DataType type) {
     if (type.equals(XML)) {
-      return found.stream().map(column::markup).collect(Collectors.joining());
+      return found.stream().map(XmlPath::markup).collect(Collectors.joining());
     } else if (found.size() > 1) {
       throw new DatabaseException(
           SqlState.CARDINALITY_VIOLATION, "the path of a column finds more than one value");

@@ -19,14 +19,20 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Checks and parses XML with the JDK's parser, which is set up to read no external entity or DTD,
- * and to bound nesting and entity expansion. Thread-safe.
+ * Checks and parses XML. The JDK's parser builds trees, and checks the texts that {@link
+ * XmlScanner} cannot. It is set up to read no external entity or DTD, and to bound nesting and
+ * entity expansion. Thread-safe.
  */
 public final class XmlText {
-  private static final int MAX_DEPTH = 257;
+  static final int MAX_DEPTH = 257;
   private static final int MAX_EXPANSIONS = 64_000;
   private static final int MAX_EXPANDED_CHARACTERS = 10_000_000;
   private static final Pattern DECLARATION = Pattern.compile("\\A<\\?xml\\s[^>]*\\?>");
+  private static final Pattern OF_VERSION_1_0 =
+      Pattern.compile(
+          "<\\?xml\\s+version\\s*=\\s*([\"'])1\\.0\\1"
+              + "(?:\\s+encoding\\s*=\\s*([\"'])[A-Za-z][\\w.-]*\\2)?"
+              + "(?:\\s+standalone\\s*=\\s*([\"'])(?:yes|no)\\3)?\\s*\\?>");
 
   /**
    * A new parser costs more than a short text, so each thread keeps one. It is dropped after an
@@ -53,6 +59,9 @@ public final class XmlText {
 
   /** The XML declaration with which a text begins, or the empty string. */
   public static String declaration(String text) {
+    if (!text.startsWith("<?xml")) {
+      return "";
+    }
     Matcher found = DECLARATION.matcher(text);
     return found.lookingAt() ? found.group() : "";
   }
@@ -64,12 +73,23 @@ public final class XmlText {
 
   /** Why a text is no document, or no content fragment either; null if it is well-formed. */
   public static @Nullable String fault(String text, boolean document) {
+    String declaration = declaration(text);
+    boolean plain =
+        !text.contains("<!DOCTYPE")
+            && (declaration.isEmpty() || OF_VERSION_1_0.matcher(declaration).matches());
+    return plain
+        ? XmlScanner.fault(text.substring(declaration.length()), document)
+        : faultOfParser(text, document);
+  }
+
+  /** The same by the JDK's parser, which also reads a DTD and other versions of XML. */
+  static @Nullable String faultOfParser(String text, boolean document) {
     try {
       var _ = parse(document ? text : declaration(text) + "<_>" + body(text) + "</_>", false);
       return null;
     } catch (SAXException e) {
       // A document with a DOCTYPE cannot be wrapped in an element.
-      return !document && fault(text, true) == null ? null : String.valueOf(e.getMessage());
+      return !document && faultOfParser(text, true) == null ? null : String.valueOf(e.getMessage());
     }
   }
 
