@@ -1,224 +1,196 @@
 package io.phenixdb.executor.function.contrib;
 
-import static io.phenixdb.executor.udf.JavaFunction.scalar;
-import static io.phenixdb.executor.udf.JavaFunction.vectorized;
-import static io.phenixdb.executor.udf.SqlType.BOOLEAN;
-import static io.phenixdb.executor.udf.SqlType.INTEGER;
-import static io.phenixdb.executor.udf.SqlType.LTREE;
-import static io.phenixdb.executor.udf.SqlType.VARCHAR;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.LTREE;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
+import static io.phenixdb.storage.column.type.DataType.array;
 
-import io.phenixdb.executor.function.registered.Bundle;
-import io.phenixdb.executor.function.registered.BundledFunction;
-import io.phenixdb.executor.udf.Arguments;
-import io.phenixdb.executor.udf.CallContext;
-import io.phenixdb.executor.udf.JavaFunction;
-import io.phenixdb.executor.udf.SqlType;
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.ltree.LabelPath;
 import io.phenixdb.executor.value.ltree.LabelQuery;
 import io.phenixdb.executor.value.ltree.PathQuery;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.sql.SQLException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Functions and operators of LTREE. A condition on an array holds if it does for any element. */
-public enum LtreeFunction implements BundledFunction {
-  LTREE_CONTAINS(ofPaths("@>", (path, other, _) -> path.contains(other))),
-  LTREE_CONTAINED(ofPaths("<@", (path, other, _) -> other.contains(path))),
+public enum LtreeFunction implements ComputedFunction {
+  LTREE_CONTAINS(condition(LTREE).or(takes(LTREE, array(LTREE)).gives(BOOLEAN)).named("@>")),
+  LTREE_CONTAINED(condition(LTREE).or(takes(LTREE, array(LTREE)).gives(BOOLEAN)).named("<@")),
   /** The operator {@code ~}. */
-  LTQ_REGEX(
-      ofQueries("ltq_regex", SqlType.asText("lquery"), PathQuery::new, LtreeFunction::matches)),
-  LTREE_MATCHES_ANY(
-      ofQueries("?", SqlType.asText("lquery").array(), PathQuery::new, LtreeFunction::matches)
-          .alsoNamed("lt_q_regex")),
+  LTQ_REGEX(condition(DataType.of(ExtendedKind.LQUERY))),
+  LTREE_MATCHES_ANY(condition(array(DataType.of(ExtendedKind.LQUERY))).named("?", "LT_Q_REGEX")),
   /** The operator {@code @}. */
-  LTXTQ_EXEC(
-      ofQueries(
-          "ltxtq_exec",
-          SqlType.asText("ltxtquery"),
-          LabelQuery::parse,
-          (path, query, _) -> query.matches(path))),
+  LTXTQ_EXEC(condition(DataType.of(ExtendedKind.LTXTQUERY))),
   /** The operator {@code ||}. */
-  LTREE_ADDLTREE(
-      immutable(
-          scalar(
-              "ltree_addltree",
-              LTREE,
-              LTREE,
-              LTREE,
-              (a, b) -> Stream.concat(a.stream(), b.stream()).toList()))),
-  NLEVEL(immutable(scalar("nlevel", LTREE, INTEGER, List::size))),
+  LTREE_ADDLTREE(takes(LTREE, LTREE).gives(LTREE)),
+  NLEVEL(takes(LTREE).gives(INTEGER)),
   /** Arguments: path, start, end; from 0. */
-  SUBLTREE(
-      immutable(
-          scalar(
-              "subltree",
-              List.of(LTREE, INTEGER, INTEGER),
-              LTREE,
-              row -> part(row.get(0, LTREE), row.get(1, INTEGER), row.get(2, INTEGER))))),
+  SUBLTREE(takes(LTREE, INTEGER, INTEGER).gives(LTREE)),
   /** Arguments: path, offset [, length]; negative ones count from the end. */
-  SUBPATH(
-      immutable(
-          scalar("subpath", List.of(LTREE, INTEGER), LTREE, LtreeFunction::subpath),
-          scalar("subpath", List.of(LTREE, INTEGER, INTEGER), LTREE, LtreeFunction::subpath))),
-  LTREE_INDEX(
-      immutable(
-          scalar("index", List.of(LTREE, LTREE), INTEGER, LtreeFunction::index),
-          scalar("index", List.of(LTREE, LTREE, INTEGER), INTEGER, LtreeFunction::index))),
+  SUBPATH(takes(LTREE, INTEGER, INTEGER).requiring(2).gives(LTREE)),
+  LTREE_INDEX(takes(LTREE, LTREE, INTEGER).requiring(2).gives(INTEGER).named("INDEX")),
   /** The longest common proper ancestor. */
-  LCA(
-      immutable(
-              scalar(
-                      "lca",
-                      List.of(LTREE, LTREE),
-                      LTREE,
-                      row ->
-                          commonAncestor(
-                              IntStream.range(0, row.count())
-                                  .mapToObj(i -> new LabelPath(row.get(i, LTREE)))
-                                  .toList()))
-                  .variadic(),
-              scalar(
-                  "lca",
-                  List.of(LTREE.array()),
-                  LTREE,
-                  row -> commonAncestor(paths(row, true).toList())))
-          .nullable()),
-  TEXT2LTREE(
-      immutable(scalar("text2ltree", VARCHAR, LTREE, text -> LabelPath.parse(text).labels()))),
-  LTREE2TEXT(immutable(scalar("ltree2text", LTREE, VARCHAR, labels -> String.join(".", labels))));
+  LCA(takes(LTREE, LTREE).repeating().gives(LTREE).or(takes(array(LTREE)).gives(LTREE)).nullable()),
+  TEXT2LTREE(takes(VARCHAR).gives(LTREE)),
+  LTREE2TEXT(takes(LTREE).gives(VARCHAR));
 
-  private final Bundle bundle;
+  private final Declaration declaration;
 
-  LtreeFunction(Bundle bundle) {
-    this.bundle = bundle;
+  LtreeFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  /** Reads the key of a value between two positions. */
+  private interface Decoder<T> {
+    T decode(byte[] bytes, int start, int end);
+  }
+
+  private static Declaration condition(DataType right) {
+    return takes(LTREE, right).gives(BOOLEAN).or(takes(array(LTREE), right).gives(BOOLEAN));
   }
 
   @Override
-  public Bundle bundle() {
-    return bundle;
+  public Declaration declaration() {
+    return declaration;
   }
 
-  /** A condition on a path and an element of the right operand. */
-  private interface Test<T> {
-    boolean holds(LabelPath path, T right, CallContext context);
+  @Override
+  public boolean mayUseTimeZone() {
+    return false;
   }
 
-  private static Bundle immutable(JavaFunction... overloads) {
-    return Bundle.of(
-        Stream.of(overloads).map(JavaFunction::immutable).toArray(JavaFunction[]::new));
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return switch (this) {
+      case LTREE_CONTAINS -> args -> anyPair(args, LabelPath::decode, LabelPath::contains);
+      case LTREE_CONTAINED ->
+          args -> anyPair(args, LabelPath::decode, (path, other) -> other.contains(path));
+      case LTQ_REGEX, LTREE_MATCHES_ANY ->
+          args ->
+              anyPair(
+                  args,
+                  queries(PathQuery::new),
+                  (path, query) -> query.matches(path, args.context()::checkCancelled));
+      case LTXTQ_EXEC ->
+          args -> anyPair(args, queries(LabelQuery::parse), (path, query) -> query.matches(path));
+      case LTREE_ADDLTREE ->
+          boxed((args, row) -> path(args, 0, row).followedBy(path(args, 1, row)).encode());
+      case NLEVEL -> args -> (row, out) -> out.appendLong(path(args, 0, row).size());
+      case SUBLTREE ->
+          boxed((args, row) -> part(path(args, 0, row), args.longAt(1, row), args.longAt(2, row)));
+      case SUBPATH -> boxed(LtreeFunction::subpath);
+      case LTREE_INDEX -> args -> (row, out) -> out.appendLong(index(args, row));
+      case LCA -> boxed(LtreeFunction::commonAncestor);
+      case TEXT2LTREE -> boxed((args, row) -> LabelPath.parse(args.string(0, row)).encode());
+      case LTREE2TEXT -> args -> (row, out) -> out.appendString(path(args, 0, row).toString());
+    };
   }
 
-  private static Bundle ofPaths(String name, Test<LabelPath> test) {
-    Function<List<String>, List<LabelPath>> one = labels -> List.of(new LabelPath(labels));
-    return immutable(
-        anyPair(name, false, LTREE, one, test),
-        anyPair(name, true, LTREE, one, test),
-        anyPair(name, false, LTREE.array(), array -> elements(array, LabelPath::new), test));
+  private static RowFunction.Factory boxed(BoxedFunction function) {
+    return function.appending();
   }
 
-  /** The right operand is the text of a query, or an array of such. */
-  private static <R, T> Bundle ofQueries(
-      String name, SqlType<R> right, Function<String, T> parse, Test<T> test) {
-    Function<R, List<T>> queries =
-        value ->
-            elements(
-                value instanceof List<?> array ? array : List.of(value),
-                text -> parse.apply((String) text));
-    return immutable(
-        anyPair(name, false, right, queries, test), anyPair(name, true, right, queries, test));
+  private static LabelPath path(Arguments args, int argument, int row) {
+    return LabelPath.decode(
+        args.bytes(argument), args.start(argument, row), args.end(argument, row));
   }
 
-  /** The right operand is mostly a constant, so it is decoded only where it changes. */
-  private static <R, T> JavaFunction anyPair(
-      String name, boolean ofArray, SqlType<R> right, Function<R, List<T>> decode, Test<T> test) {
-    return vectorized(
-        name,
-        List.of(ofArray ? LTREE.array() : LTREE, right),
-        BOOLEAN,
-        (in, out) -> {
-          R previous = null;
-          List<T> decoded = List.of();
-          for (int row = 0; row < in.size(); row++) {
-            in.checkCancelled();
-            R value = in.row(row).get(1, right);
-            List<T> others = value.equals(previous) ? decoded : decode.apply(value);
-            previous = value;
-            decoded = others;
-            out.set(
-                row,
-                paths(in.row(row), ofArray)
-                    .anyMatch(
-                        path -> others.stream().anyMatch(other -> test.holds(path, other, in))));
-          }
-        });
+  /** Parses each distinct query of a batch once. */
+  private static <T> Decoder<T> queries(Function<String, T> parse) {
+    Map<String, T> parsed = new HashMap<>();
+    return (bytes, start, end) ->
+        parsed.computeIfAbsent(new String(bytes, start, end - start, StandardCharsets.UTF_8), parse);
   }
 
-  private static boolean matches(LabelPath path, PathQuery query, CallContext context) {
-    return query.matches(path, context::checkCancelled);
+  private static <T> RowFunction anyPair(
+      Arguments args, Decoder<T> right, BiPredicate<LabelPath, T> test) {
+    return (row, out) -> {
+      List<T> others = values(args, 1, row, right);
+      boolean found = false;
+      for (LabelPath path : values(args, 0, row, LabelPath::decode)) {
+        for (int i = 0; i < others.size() && !found; i++) {
+          found = test.test(path, others.get(i));
+        }
+        if (others.size() > 1) {
+          args.context().checkCancelled();
+        }
+      }
+      out.appendLong(found ? 1 : 0);
+    };
   }
 
-  /** The first argument, or its elements. */
-  private static Stream<LabelPath> paths(Arguments row, boolean ofArray) {
-    return ofArray
-        ? row.get(0, LTREE.array()).stream().map(labels -> new LabelPath(element(labels)))
-        : Stream.of(new LabelPath(row.get(0, LTREE)));
-  }
-
-  private static <E, T> List<T> elements(List<? extends @Nullable E> array, Function<E, T> decode) {
-    List<T> decoded = new ArrayList<>();
-    for (E each : array) {
-      decoded.add(decode.apply(element(each)));
+  /** An argument, or its elements if it is an array; 22004 for an element that is NULL. */
+  private static <T> List<T> values(Arguments args, int argument, int row, Decoder<T> decoder) {
+    if (!(args.column(argument) instanceof ArrayColumn arrays)) {
+      return List.of(
+          decoder.decode(args.bytes(argument), args.start(argument, row), args.end(argument, row)));
     }
-    return decoded;
-  }
-
-  private static <E> E element(@Nullable E value) {
-    if (value == null) {
-      throw new DatabaseException(
-          SqlState.NULL_VALUE_NOT_ALLOWED, "the array must not contain NULL");
+    BytesColumn elements = (BytesColumn) arrays.elements();
+    int position = args.position(argument, row);
+    List<T> values = new ArrayList<>();
+    for (int i = arrays.offsets()[position]; i < arrays.offsets()[position + 1]; i++) {
+      if (elements.isNull(i)) {
+        throw new DatabaseException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "the array must not contain NULL");
+      }
+      values.add(decoder.decode(elements.bytes(), elements.start(i), elements.keyEnd(i)));
     }
-    return value;
+    return values;
   }
 
-  private static List<String> subpath(Arguments row) throws SQLException {
-    List<String> path = row.get(0, LTREE);
-    long offset = row.get(1, INTEGER);
-    long start = offset < 0 ? path.size() + offset : offset;
-    long length = row.count() > 2 ? row.get(2, INTEGER) : path.size();
-    return part(path, start, (length < 0 ? path.size() : start) + length);
+  private static byte[] subpath(Arguments args, int row) {
+    LabelPath path = path(args, 0, row);
+    int size = path.size();
+    long offset = args.intAt(1, row);
+    long start = offset < 0 ? size + offset : offset;
+    long length = args.count() > 2 ? args.intAt(2, row) : size;
+    return part(path, start, (length < 0 ? size : start) + length);
   }
 
-  private static List<String> part(List<String> path, long start, long end) throws SQLException {
-    if (start < 0 || start >= path.size() || start > end) {
-      throw new SQLException(
-          "invalid positions " + start + " and " + end + " in a path of " + path.size() + " labels",
-          SqlState.INVALID_ARGUMENT.code());
+  private static byte[] part(LabelPath path, long start, long end) {
+    int size = path.size();
+    if (start < 0 || start >= size || start > end) {
+      throw Errors.invalidArgument(
+          "invalid positions " + start + " and " + end + " in a path of " + size + " labels");
     }
-    return path.subList((int) start, (int) Math.min(end, path.size()));
+    return path.part((int) start, (int) Math.min(end, size)).encode();
   }
 
-  private static int index(Arguments row) {
-    List<String> labels = row.get(0, LTREE);
-    List<String> wanted = row.get(1, LTREE);
-    long offset = row.count() > 2 ? row.get(2, INTEGER) : 0;
-    int start = Math.clamp(offset < 0 ? labels.size() + offset : offset, 0, labels.size());
-    int found = Collections.indexOfSubList(labels.subList(start, labels.size()), wanted);
-    return found < 0 || wanted.isEmpty() ? -1 : start + found;
+  private static int index(Arguments args, int row) {
+    LabelPath path = path(args, 0, row);
+    int offset = args.count() > 2 ? args.intAt(2, row) : 0;
+    return path.indexOf(path(args, 1, row), offset < 0 ? path.size() + offset : offset);
   }
 
-  private static @Nullable List<String> commonAncestor(List<LabelPath> paths) {
-    int length =
-        paths.stream()
-            .mapToInt(path -> Math.min(path.size() - 1, path.commonPrefix(paths.getFirst())))
-            .min()
-            .orElse(-1);
-    return length < 0 ? null : paths.getFirst().labels().subList(0, length);
+  private static byte @Nullable [] commonAncestor(Arguments args, int row) {
+    LabelPath first = null;
+    int length = Integer.MAX_VALUE;
+    for (int argument = 0; argument < args.count(); argument++) {
+      for (LabelPath path : values(args, argument, row, LabelPath::decode)) {
+        first = first == null ? path : first;
+        length = Math.min(length, Math.min(path.size() - 1, path.commonPrefix(first)));
+      }
+    }
+    return first == null || length < 0 ? null : first.part(0, length).encode();
   }
 }

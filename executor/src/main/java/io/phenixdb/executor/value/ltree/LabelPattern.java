@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value.ltree;
 
+import java.util.List;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -10,9 +11,18 @@ record LabelPattern(String word, boolean byWords, boolean ignoresCase, boolean p
     while (end > 0 && "%@*".indexOf(text.charAt(end - 1)) >= 0) {
       end--;
     }
-    LabelPath.requireLabel(text.substring(0, end));
+    LabelPath.requireLabel(text, 0, end);
     return new LabelPattern(
         text.substring(0, end), text.contains("%"), text.contains("@"), text.contains("*"));
+  }
+
+  boolean matchesAny(List<String> labels) {
+    for (String label : labels) {
+      if (matches(label)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean matches(String label) {

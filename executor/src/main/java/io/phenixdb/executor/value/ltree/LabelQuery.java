@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value.ltree;
 
+import java.util.List;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
@@ -17,9 +18,9 @@ public final class LabelQuery {
 
   private final char operator;
   private final String text;
-  private final Predicate<LabelPath> test;
+  private final Predicate<List<String>> test;
 
-  private LabelQuery(char operator, String text, Predicate<LabelPath> test) {
+  private LabelQuery(char operator, String text, Predicate<List<String>> test) {
     this.operator = operator;
     this.text = text;
     this.test = test;
@@ -75,7 +76,7 @@ public final class LabelQuery {
     require(!tokens.isEmpty());
     LabelPattern word = LabelPattern.parse(tokens.remove());
     return new LabelQuery(
-        ' ', word.toString(), path -> path.labels().stream().anyMatch(word::matches));
+        ' ', word.toString(), word::matchesAny);
   }
 
   private static boolean take(Deque<String> tokens, String sign) {
@@ -95,7 +96,7 @@ public final class LabelQuery {
 
   /** Whether a path meets the condition. */
   public boolean matches(LabelPath path) {
-    return test.test(path);
+    return test.test(path.labels());
   }
 
   @Override

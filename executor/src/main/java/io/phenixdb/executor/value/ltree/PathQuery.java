@@ -20,7 +20,12 @@ public final class PathQuery {
   private record Item(
       List<LabelPattern> alternatives, boolean negated, boolean counted, int min, int max) {
     boolean matches(String label) {
-      return negated != alternatives.stream().anyMatch(each -> each.matches(label));
+      for (LabelPattern alternative : alternatives) {
+        if (alternative.matches(label)) {
+          return !negated;
+        }
+      }
+      return negated;
     }
 
     @Override
@@ -78,6 +83,7 @@ public final class PathQuery {
 
   /** Whether it matches a whole path; {@code checkCancelled} runs before each item. */
   public boolean matches(LabelPath path, Runnable checkCancelled) {
+    List<String> labels = path.labels();
     BitSet reached = new BitSet();
     reached.set(0);
     for (Item item : items) {
@@ -86,9 +92,9 @@ public final class PathQuery {
       int end = 0; // The labels from start up to here match the item.
       for (int start = reached.nextSetBit(0); start >= 0; start = reached.nextSetBit(start + 1)) {
         end = Math.max(end, start);
-        while (end < path.size()
+        while (end < labels.size()
             && end - start < item.max()
-            && item.matches(path.labels().get(end))) {
+            && item.matches(labels.get(end))) {
           end++;
         }
         if (start + item.min() <= end) {
@@ -97,7 +103,7 @@ public final class PathQuery {
       }
       reached = next;
     }
-    return reached.get(path.size());
+    return reached.get(labels.size());
   }
 
   @Override
