@@ -51,11 +51,20 @@ public final class DatabaseException extends RuntimeException {
       int column,
       @Nullable String hint,
       @Nullable Throwable cause) {
-    super(shortened(message), cause);
+    super(shortened(message), cause, true, !isAboutData(state));
     this.state = state;
     this.line = line;
     this.column = column;
     this.hint = hint == null ? null : shortened(hint);
+  }
+
+  /**
+   * Whether an error is about the user's values, or raised by the user's routine. It has no stack
+   * trace, which would cost more than the rest of a handler or of a safe cast.
+   */
+  private static boolean isAboutData(SqlState state) {
+    String code = state.code();
+    return code.startsWith("22") || code.startsWith("23") || code.startsWith("P0");
   }
 
   /** A message that quotes a long value loses its middle: both ends say what happened. */

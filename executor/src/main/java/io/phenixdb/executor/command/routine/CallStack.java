@@ -24,9 +24,11 @@ final class CallStack {
 
   /** Where the routines are now, the innermost first. */
   List<Place> places() {
-    return frames.reversed().stream()
-        .map(each -> new Place(each.definition(), each.step, each.executed))
-        .toList();
+    List<Place> places = new ArrayList<>(frames.size());
+    for (Frame frame : frames.reversed()) {
+      places.add(new Place(frame.definition(), frame.step, frame.executed));
+    }
+    return places;
   }
 
   /** Where the routines were when an error was first passed to this method. */

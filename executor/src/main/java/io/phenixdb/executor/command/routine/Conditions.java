@@ -36,7 +36,8 @@ final class Conditions {
           .map(pair -> pair.split("=", 2))
           .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));
 
-  private static final Pattern CODE = Pattern.compile("[0-9A-Z]{5}");
+  private static final int CODE_LENGTH = 5;
+  private static final Pattern CODE = Pattern.compile("[0-9A-Z]+");
 
   private static final Map<String, SqlState> STATES_BY_NAME =
       Arrays.stream(SqlState.values())
@@ -55,7 +56,7 @@ final class Conditions {
 
   /** The SQLSTATE of a name, or the code itself; 42704 for anything else. */
   static String code(String condition) {
-    if (CODE.matcher(condition).matches()) {
+    if (condition.length() == CODE_LENGTH && CODE.matcher(condition).matches()) {
       return condition;
     } else if (NAMES.get(condition) instanceof String code) {
       return code;

@@ -404,7 +404,7 @@ final class Interpreter {
       results.add(given, true);
     } else if (results.type() instanceof DeclaredType.Scalar scalar) {
       results.add(
-          statements.named(statements.value(value, scope), scalar.reference()), scalar.type());
+          statements.named(statements.value(value, scope), scalar.reference()));
     }
   }
 

@@ -60,7 +60,7 @@ final class Raising {
         raise.format() instanceof Sql format
             ? formatted(
                 requireNonNull(textOf.apply(format)),
-                raise.values().stream().map(textOf).iterator())
+                raise.values().iterator(), textOf)
             : options.getOrDefault("message", condition);
     UnaryOperator<String> option = name -> options.getOrDefault(name, "");
     if (error) {
@@ -78,7 +78,7 @@ final class Raising {
         new Notice(raise.level(), code, message, option.apply("detail"), option.apply("hint")));
   }
 
-  private static String formatted(String format, Iterator<@Nullable String> values) {
+  private static String formatted(String format, Iterator<Sql> values, Function<Sql, @Nullable String> textOf) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < format.length(); i++) {
       if (format.charAt(i) != '%') {
@@ -86,7 +86,7 @@ final class Raising {
       } else if (format.startsWith("%%", i)) {
         text.append(format.charAt(++i));
       } else {
-        text.append(Objects.toString(values.next(), "<NULL>"));
+        text.append(Objects.toString(textOf.apply(values.next()), "<NULL>"));
       }
     }
     return text.toString();

@@ -14,6 +14,7 @@ final class Results implements AutoCloseable {
   private static final int BYTES_PER_VALUE = 32;
 
   private final DeclaredType type;
+  private final DeclaredType.Row wanted;
   private final List<Supplier<Value>> outputs;
   private final Statements statements;
   private final List<Row> rows = new ArrayList<>();
@@ -26,6 +27,12 @@ final class Results implements AutoCloseable {
    */
   Results(DeclaredType type, List<Supplier<Value>> outputs, Statements statements) {
     this.type = type;
+    this.wanted =
+        switch (type) {
+          case DeclaredType.Scalar scalar ->
+              new DeclaredType.Row(List.of(new DeclaredType.Field("value", scalar.type())));
+          case DeclaredType.Row fields -> fields;
+        };
     this.outputs = outputs;
     this.statements = statements;
     this.memory = new Buffer(statements.context().memory());
@@ -63,8 +70,9 @@ final class Results implements AutoCloseable {
   }
 
   /** Adds a result of a scalar type. */
-  void add(Value value, DataType wanted) {
-    keep(new Row(single(wanted), new @Nullable Object[] {value.as(wanted, statements.context())}));
+  void add(Value value) {
+    DataType scalar = wanted.fields().getFirst().type();
+    keep(new Row(wanted, new @Nullable Object[] {value.as(scalar, statements.context())}));
   }
 
   /** Adds a row that {@link Row#fitted fits} the result. */
@@ -73,11 +81,6 @@ final class Results implements AutoCloseable {
         type instanceof DeclaredType.Row fields && !fields.fields().isEmpty()
             ? given.unpacked(fields)
             : given;
-    DeclaredType.Row wanted =
-        switch (type) {
-          case DeclaredType.Scalar scalar -> single(scalar.type());
-          case DeclaredType.Row fields -> fields;
-        };
     if (wanted.fields().isEmpty() || row.type().equals(wanted)) {
       keep(row);
       return;
@@ -86,10 +89,6 @@ final class Results implements AutoCloseable {
         row.values() == null
             ? new Row(wanted, null)
             : row.fitted(wanted, exactly, statements.context()));
-  }
-
-  private static DeclaredType.Row single(DataType type) {
-    return new DeclaredType.Row(List.of(new DeclaredType.Field("value", type)));
   }
 
   private void keep(Row row) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.executor.value.codec.RowCodec;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -133,37 +134,41 @@ public final class RoutineRunner implements Routines {
     return switch (function.shape()) {
       case VALUE, FOLD -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
       case VALUES ->
-          rows.stream()
-              .map(row -> value(row.orNulls(), requireNonNull(type.component()), context))
-              .toArray();
-      case ROWS ->
           rows.isEmpty() && !definition.rows()
-              ? new Object[] {packed(List.of(), context)}
-              : rows.stream().map(row -> packed(row.all(), context)).toArray();
+              ? new @Nullable Object[] {null}
+              : values(rows, requireNonNull(type.component()), context);
     };
+  }
+
+  private static @Nullable Object[] values(
+      List<Row> rows, DataType type, ExecutionContext context) {
+    DeclaredType.Row fields = type.row() instanceof RowType row ? DeclaredType.Row.of(row) : null;
+    @Nullable Object[] values = new @Nullable Object[rows.size()];
+    for (int i = 0; i < values.length; i++) {
+      Row row = rows.get(i).orNulls();
+      values[i] =
+          fields != null && row.width() == fields.fields().size() && !isSingle(row, type)
+              ? RowCodec.box(row.valuesAs(fields, context), type)
+              : value(row, type, context);
+    }
+    return values;
   }
 
   private static @Nullable Object value(Row row, DataType type, ExecutionContext context) {
     if (row.values() == null) {
       return null;
     }
-    boolean single = row.width() == 1 && (type.row() == null || row.get(0).type().row() != null);
-    return (single ? row.get(0) : row.packed()).as(type, context);
+    return (isSingle(row, type) ? row.get(0) : row.packed()).as(type, context);
   }
 
-  private static byte[] packed(List<Value> row, ExecutionContext context) {
-    StringBuilder json = new StringBuilder("[");
-    for (Value value : row) {
-      json.append(json.length() == 1 ? "" : ",");
-      if (value.boxed() instanceof Long number && Row.INTEGERS.contains(value.type().kind())) {
-        json.append('"').append(number.longValue()).append('"');
-      } else if (value.text(context) instanceof String text) {
-        JsonText.quote(json, text);
-      } else {
-        json.append("null");
-      }
+  /** Whether the only column of a row is the value of a type, and not a field of that value. */
+  private static boolean isSingle(Row row, DataType type) {
+    if (row.width() != 1) {
+      return false;
     }
-    return json.append(']').toString().getBytes(StandardCharsets.UTF_8);
+    DataType column = row.get(0).type();
+    return !(type.row() instanceof RowType wanted)
+        || (column.row() != null && !wanted.types().equals(List.of(column)));
   }
 
   /**

@@ -63,6 +63,11 @@ record Value(DataType type, @Nullable Object boxed) {
 
   /** The text that PostgreSQL shows, or null. */
   @Nullable String shown(ExecutionContext context) {
+    if (boxed instanceof Long number && Row.INTEGERS.contains(type.kind())) {
+      return number.toString();
+    } else if (type.kind() == TypeKind.VARCHAR) {
+      return text(context); // No setting concerns these two, and reading the settings takes long.
+    }
     TextOutput output = context.textOutput();
     return boxed != null && (type.isCharacter() || ValueText.differsFromStandard(type, output))
         ? ValueText.of(BoxedValues.repeat(type, boxed, 1), 0, output)

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.row;
 
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.json.JsonRecords;
@@ -25,7 +26,7 @@ public final class RowValueFunctions {
     return switch (function) {
       case ROW -> RowValueFunctions::row;
       case FIELD ->
-          args -> (row, out) -> BoxedValues.append(out, fields(args, row)[args.intAt(1, row)]);
+          args -> (row, out) -> BoxedValues.append(out, RowCodec.field((BytesColumn) args.column(0), args.position(0, row), args.intAt(1, row)));
       case FIELDS_BY_NAME ->
           args ->
               (row, out) ->

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.value.codec;
 
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
@@ -59,17 +61,37 @@ final class PackedValues {
   private static @Nullable Object[] readAll(ByteReader in) {
     @Nullable Object[] values = new Object[in.getCount(1)];
     for (int i = 0; i < values.length; i++) {
-      values[i] =
-          switch (in.getByte()) {
-            case NULL -> null;
-            case LONG -> in.getLong();
-            case DOUBLE -> Double.longBitsToDouble(in.getLong());
-            case BYTES -> in.getBytes(in.getCount(1));
-            case VECTOR -> in.getFloats(in.getCount(Float.BYTES));
-            case ARRAY -> readAll(in);
-            default -> throw in.corrupt("an unknown layout of a field");
-          };
+      values[i] = read(in.getByte(), in);
     }
     return values;
+  }
+
+  /** One of the values that are packed from a position on. */
+  static @Nullable Object unpackOne(byte[] bytes, int start, int end, int index) {
+    ByteReader in = new ByteReader(ByteBuffer.wrap(bytes, start, end - start), "a stored value");
+    Objects.checkIndex(index, in.getCount(1));
+    for (int i = 0; i < index; i++) {
+      int tag = in.getByte();
+      switch (tag) {
+        case LONG, DOUBLE -> in.skip(Long.BYTES);
+        case BYTES -> in.skip(in.getCount(1));
+        default -> {
+          var _ = read(tag, in);
+        }
+      }
+    }
+    return read(in.getByte(), in);
+  }
+
+  private static @Nullable Object read(int tag, ByteReader in) {
+    return switch (tag) {
+      case NULL -> null;
+      case LONG -> in.getLong();
+      case DOUBLE -> Double.longBitsToDouble(in.getLong());
+      case BYTES -> in.getBytes(in.getCount(1));
+      case VECTOR -> in.getFloats(in.getCount(Float.BYTES));
+      case ARRAY -> readAll(in);
+      default -> throw in.corrupt("an unknown layout of a field");
+    };
   }
 }

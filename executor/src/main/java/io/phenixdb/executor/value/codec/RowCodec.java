@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value.codec;
 
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -30,6 +31,12 @@ public final class RowCodec implements TypeCodec {
   /** The fields of a row in the layouts of their types. */
   public static @Nullable Object[] fields(byte[] value) {
     return PackedValues.unpack(ExtendedValues.tail(value));
+  }
+
+  /** One field of a value in a column. The other fields are not copied. */
+  public static @Nullable Object field(BytesColumn column, int row, int field) {
+    return PackedValues.unpackOne(
+        column.bytes(), column.keyEnd(row), column.start(row) + column.length(row), field);
   }
 
   private static List<DataType> types(DataType type) {

@@ -29,10 +29,8 @@ public record InterpretedFunction(
   public enum Shape {
     /** The function's only value; a row is its text. */
     VALUE,
-    /** An array of all such values. */
+    /** An array of all such values. A function that returns no set has exactly one. */
     VALUES,
-    /** An array of all rows, each a JSON array with the texts of its columns. */
-    ROWS,
     /**
      * The last state of an aggregate. The arguments are the first state and an array of the rows of
      * a group. The definition is strict if the transition function is.

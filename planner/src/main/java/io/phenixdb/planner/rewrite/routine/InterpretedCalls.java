@@ -156,18 +156,21 @@ public final class InterpretedCalls {
           name + " returns records, so it needs a column definition list",
           "write " + name + "(...) AS t (a INT, b TEXT)");
     }
+    List<String> names = Trees.numbered("f", fields.size());
     List<SqlNode> items = new ArrayList<>();
-    for (DeclaredType.Field field : fields) {
-      SqlNode position = SqlLiteral.createExactNumeric(Integer.toString(items.size()), NOWHERE);
-      SqlNode text =
-          FunctionOperator.FIELD_TEXT.createCall(NOWHERE, Trees.name(ROW, ROW), position);
-      items.add(Trees.as(Trees.cast(text, field.type()), field.name()));
+    List<RowType.Field> packed = new ArrayList<>();
+    for (int i = 0; i < fields.size(); i++) {
+      DataType type = fields.get(i).type();
+      items.add(Trees.as(Trees.cast(Trees.name(ROW, names.get(i)), type), fields.get(i).name()));
+      packed.add(new RowType.Field(names.get(i), type));
     }
-    SqlNode packed =
-        call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
-    SqlNode from =
-        Trees.as(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, packed), ROW, List.of(ROW));
-    return Selects.of(items, from, null);
+    // UNNEST makes a column of each field of a row.
+    DataType first = fields.getFirst().type();
+    DataType element =
+        fields.size() == 1 && first.row() == null ? first : DataType.of(RowType.of(packed));
+    SqlNode all = call(function, InterpretedFunction.Shape.VALUES, DataType.array(element), call);
+    return Selects.of(
+        items, Trees.as(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, all), ROW, names), null);
   }
 
   private DeclaredType result(FunctionDefinition function, SqlCall call) {

@@ -68,8 +68,8 @@ public final class CallPlanner {
         tag,
         // Everybody may call a built-in procedure, which has no id. Its statements are checked.
         procedure.id() == 0
-            ? new InterpretedFunction(procedure, InterpretedFunction.Shape.ROWS, null)
-            : calls.function(procedure, InterpretedFunction.Shape.ROWS),
+            ? new InterpretedFunction(procedure, InterpretedFunction.Shape.VALUES, null)
+            : calls.function(procedure, InterpretedFunction.Shape.VALUES),
         arguments.isEmpty() ? null : scope.queries().query(select(arguments)),
         new RoutineTypes(scope.context(), scope.queries()).result(procedure)
                 instanceof DeclaredType.Row row
@@ -117,7 +117,7 @@ public final class CallPlanner {
             null);
     return new Command.RunProcedure(
         "DO",
-        new InterpretedFunction(block, InterpretedFunction.Shape.ROWS, null),
+        new InterpretedFunction(block, InterpretedFunction.Shape.VALUES, null),
         null,
         List.of(),
         List.of());
