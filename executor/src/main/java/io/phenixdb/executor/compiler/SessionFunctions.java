@@ -43,14 +43,9 @@ final class SessionFunctions {
           args ->
               (row, out) -> {
                 boolean optional = args.count() > 1 && args.longAt(1, row) != 0;
-                try {
-                  out.appendString(args.context().setting(args.string(0, row)));
-                } catch (DatabaseException e) {
-                  if (!optional || e.state() != SqlState.UNDEFINED_OBJECT) {
-                    throw e;
-                  }
-                  out.appendNull();
-                }
+                String name = args.string(0, row);
+                out.appendStringOrNull(
+                    optional ? args.context().settingOrNull(name) : args.context().setting(name));
               };
       case SET_CONFIG ->
           args ->

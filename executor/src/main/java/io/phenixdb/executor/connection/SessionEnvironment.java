@@ -190,8 +190,8 @@ final class SessionEnvironment {
         services.version(),
         settings.zone(),
         settings.dateOrder(),
-        options::get,
-        SearchEffort.rows(name -> settings.own(SettingDefinition.of(name))),
+        options::find,
+        SearchEffort.rows(settings::own),
         sequences,
         control);
   }

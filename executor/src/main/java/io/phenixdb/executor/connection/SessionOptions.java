@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import java.util.Objects;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.expression.ClientSocket;
@@ -160,25 +161,28 @@ final class SessionOptions {
     onChange.run();
   }
 
+  /** The value of a setting as SHOW prints it; 42704 if it has none. */
   String get(String name) {
-    SettingDefinition exact = SettingDefinition.all().get(name);
-    if (exact != null) {
-      return get(exact);
+    if (find(name) instanceof String value) {
+      return value;
     }
-    SystemSetting ofSystem = systemOnly(name);
-    if (ofSystem != null) {
-      return ofSystem.name().equals("port")
-              && modes.gate().status().socket() instanceof ClientSocket socket
-          ? Integer.toString(socket.server().getPort())
-          : ofSystem.current().get();
+    throw SettingDefinition.unknown(name);
+  }
+
+  /** The same, but null for an unknown name or an application's setting without a value. */
+  @Nullable String find(String name) {
+    String known = SettingDefinition.nameOf(name);
+    if (SettingDefinition.all().get(known) instanceof SettingDefinition setting) {
+      return get(setting);
+    } else if (settings.own(known) instanceof String ofApplication) {
+      return ofApplication;
+    } else if (!(services.systemSetting(known) instanceof SystemSetting ofSystem)) {
+      return null;
+    } else if (known.equals("port") && modes.gate().status().socket() instanceof ClientSocket socket) {
+      return Integer.toString(socket.server().getPort());
+    } else {
+      return ofSystem.current().get();
     }
-    SettingDefinition setting = SettingDefinition.of(name);
-    if (SettingDefinition.isOfApplication(setting.name()) && settings.own(setting) == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT,
-          "the setting '" + name + "' has no value; SET " + name + " = '...' gives it one");
-    }
-    return get(setting);
   }
 
   private String get(SettingDefinition setting) {
@@ -260,7 +264,7 @@ final class SessionOptions {
         String value =
             name.equals(SettingDefinition.SYNCHRONOUS_COMMIT) && ownDurability
                 ? synchronousCommit()
-                : settings.own(setting);
+                : settings.own(setting.name());
         yield () -> store(setting, value);
       }
     };
@@ -271,9 +275,7 @@ final class SessionOptions {
     if (name.equals(SettingDefinition.ROLE)) {
       return role.current();
     }
-    boolean none =
-        SettingDefinition.isOfApplication(name) && settings.own(SettingDefinition.of(name)) == null;
-    return none ? "" : get(name);
+    return SettingDefinition.isOfApplication(name) ? Objects.toString(find(name), "") : get(name);
   }
 
   /** The settings that another session needs to behave as this one does between transactions. */
@@ -354,7 +356,9 @@ final class SessionOptions {
 
   /** A setting that no session has of its own, or null. */
   private @Nullable SystemSetting systemOnly(String name) {
-    return SettingDefinition.exists(name) ? null : services.systemSetting(name);
+    return SettingDefinition.exists(name) || settings.own(name) != null
+        ? null
+        : services.systemSetting(name);
   }
 
   private SettingDefinition own(String name) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import java.util.Collection;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -22,6 +23,11 @@ final class SessionSchemas {
   private volatile SearchPath path = SearchPath.of(Catalog.DEFAULT_SCHEMA);
   private volatile String current = Catalog.DEFAULT_SCHEMA;
   private volatile List<String> existing = List.of(Catalog.DEFAULT_SCHEMA);
+
+  /** The catalog's immutable set of schemas and the role, when the path was resolved last. */
+  private Collection<String> resolvedAmong = List.of();
+
+  private String resolvedFor = "";
 
   /** The default path; {@code onChange} runs when the current schema has changed. */
   SessionSchemas(
@@ -81,13 +87,17 @@ final class SessionSchemas {
   }
 
   /** Takes up the schemas of the path that were created or dropped since the last statement. */
+  @SuppressWarnings("ReferenceEquality")
   void follow() {
-    if (path.names().size() > 1 || existing.isEmpty()) {
+    if ((path.names().size() > 1 || existing.isEmpty())
+        && (catalog.get().schemas() != resolvedAmong || !role.current().equals(resolvedFor))) {
       resolve();
     }
   }
 
   private void resolve() {
+    resolvedAmong = catalog.get().schemas();
+    resolvedFor = role.current();
     existing = path.schemas(catalog.get(), role.current());
     String first = existing.isEmpty() ? path.fallback() : existing.getFirst();
     List<String> later = new ArrayList<>(existing);

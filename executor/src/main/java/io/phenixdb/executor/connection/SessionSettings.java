@@ -75,8 +75,8 @@ final class SessionSettings {
   }
 
   /** The value that the session has SET, or null. */
-  @Nullable String own(SettingDefinition setting) {
-    return own.get(setting.name());
+  @Nullable String own(String name) {
+    return own.get(name);
   }
 
   /**

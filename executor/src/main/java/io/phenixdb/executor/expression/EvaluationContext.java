@@ -1,5 +1,6 @@
 package io.phenixdb.executor.expression;
 
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.expression.lock.CancellableWait;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.TextOutput;
@@ -68,7 +69,15 @@ public interface EvaluationContext {
   String version();
 
   /** The value of a setting as SHOW prints it; 42704 for an unknown name. */
-  String setting(String name);
+  default String setting(String name) {
+    if (settingOrNull(name) instanceof String value) {
+      return value;
+    }
+    throw SettingDefinition.unknown(name);
+  }
+
+  /** The same, but null for an unknown name. */
+  @Nullable String settingOrNull(String name);
 
   /**
    * Takes {@code count} consecutive values of a sequence and returns the first; the others follow

@@ -538,7 +538,7 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
-  public String setting(String name) {
+  public @Nullable String settingOrNull(String name) {
     return session.settings().apply(name);
   }
 

@@ -3,7 +3,8 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.parser.datetime.DateOrder;
 import java.time.ZoneId;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement's view of its session. Immutable: one instance serves many statements.
@@ -14,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @param catalogName CURRENT_CATALOG
  * @param version VERSION()
  * @param zone the session's time zone
- * @param settings the values of settings by their names; 42704 for others
+ * @param settings the values of settings by their names; null for others
  * @param sequences what the session took from sequences
  * @param sessions what it may do to sessions
  * @param searchEffort the nearest rows that every vector search covers at least
@@ -27,7 +28,7 @@ public record SessionView(
     String version,
     ZoneId zone,
     DateOrder dateOrder,
-    UnaryOperator<String> settings,
+    Function<String, @Nullable String> settings,
     int searchEffort,
     SequenceValues sequences,
     SessionControl sessions) {

@@ -150,11 +150,18 @@ public record SettingDefinition(
     String known = nameOf(name);
     SettingDefinition setting = isOfApplication(known) ? free(known, "", "") : ALL.get(known);
     if (setting == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT,
-          "there is no setting '" + name + "'; SHOW ALL lists those that exist");
+      throw unknown(name);
     }
     return setting;
+  }
+
+  /** The error 42704 for a name that has no value. */
+  public static DatabaseException unknown(String name) {
+    return new DatabaseException(
+        SqlState.UNDEFINED_OBJECT,
+        isOfApplication(nameOf(name))
+            ? "the setting '" + name + "' has no value; SET " + name + " = '...' gives it one"
+            : "there is no setting '" + name + "'; SHOW ALL lists those that exist");
   }
 
   private static Stream<SettingDefinition> definitions() {

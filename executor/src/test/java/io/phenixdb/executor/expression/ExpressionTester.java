@@ -129,7 +129,7 @@ final class ExpressionTester {
       }
 
       @Override
-      public String setting(String name) {
+      public String settingOrNull(String name) {
         return "";
       }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.text;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretMasking {
   private static final String MASK = "'...'";
+
+  /** Each of the {@link #NAMES} has one of these, which are found much faster than a pattern. */
+  private static final List<String> STEMS =
+      List.of("pass", "pwd", "secret", "credential", "key", "token");
+
   private static final String NAMES =
       "passw(?:or)?d|passphrase|(?<![a-z])pwd|secret|credential|(?:api|access|private)_?key|(?<![a-z])token";
   private static final Pattern SECRET_NAME = Pattern.compile("(?i)(?:" + NAMES + ")s?(?![a-z])");
@@ -67,13 +73,17 @@ public final class SecretMasking {
 
   /** Any text without the passwords of URLs and without JSON Web Tokens. */
   public static String ofText(CharSequence text) {
-    return SIGNED_TOKEN.matcher(URL_PASSWORD.matcher(text).replaceAll("$1...@")).replaceAll("...");
+    String plain = text.toString();
+    if (plain.contains("://")) {
+      plain = URL_PASSWORD.matcher(plain).replaceAll("$1...@");
+    }
+    return plain.contains("eyJ") ? SIGNED_TOKEN.matcher(plain).replaceAll("...") : plain;
   }
 
   /** The change of a setting as the audit trail notes it, such as {@code SET name = value}. */
   public static String ofSetting(String command, @Nullable String name, @Nullable String value) {
     String text = String.valueOf(value);
-    boolean secret = SECRET_NAME.matcher(String.valueOf(name)).find() || holdsSecret(text);
+    boolean secret = namesSecret(String.valueOf(name)) || holdsSecret(text);
     return command + " " + name + " = " + (secret ? MASK : ofText(text));
   }
 
@@ -100,7 +110,21 @@ public final class SecretMasking {
   }
 
   private static boolean holdsSecret(String token) {
-    return ASSIGNED_SECRET.matcher(token).find();
+    return hasStem(token) && ASSIGNED_SECRET.matcher(token).find();
+  }
+
+  private static boolean namesSecret(String text) {
+    return hasStem(text) && SECRET_NAME.matcher(text).find();
+  }
+
+  private static boolean hasStem(String text) {
+    String folded = text.toLowerCase(Locale.ROOT);
+    for (String stem : STEMS) {
+      if (folded.contains(stem)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void addString(String token) {
@@ -116,7 +140,7 @@ public final class SecretMasking {
         !masking
             && token.length() < 100
             && token.indexOf(' ') < 0
-            && SECRET_NAME.matcher(token).find();
+            && namesSecret(token);
     stringIsSecret |= name;
     previous = name ? "'" : "";
   }
@@ -135,7 +159,7 @@ public final class SecretMasking {
           words == 2 && ROLE_WORDS.contains(word) && !setting && !previous.equals("select");
       setting |= word.equals("set") || word.equals("system");
     }
-    boolean name = kind != SqlTokens.Kind.SIGN && SECRET_NAME.matcher(word).find();
+    boolean name = kind != SqlTokens.Kind.SIGN && namesSecret(word);
     restIsSecret |=
         (name && setting) || (aboutRole && words > 2 && (name || word.equals("identified")));
     stringIsSecret = name || (stringIsSecret && link);

@@ -154,14 +154,7 @@ public final class ColumnArguments implements ArgumentBatch {
     if (function.definition().volatility() == JavaFunction.Volatility.IMMUTABLE) {
       throw new IllegalStateException("an immutable function cannot read the setting " + name);
     }
-    try {
-      return Optional.of(context.setting(name));
-    } catch (DatabaseException e) {
-      if (e.state() == SqlState.UNDEFINED_OBJECT) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return Optional.ofNullable(context.settingOrNull(name));
   }
 
   private final class Row implements Arguments {

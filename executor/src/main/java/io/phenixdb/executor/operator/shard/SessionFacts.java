@@ -60,12 +60,8 @@ record SessionFacts(
   static SessionFacts of(SessionView session, List<String> names, boolean isBelowOffset) {
     Map<String, String> settings = new LinkedHashMap<>();
     for (String name : names) {
-      try {
-        settings.put(name, session.settings().apply(name));
-      } catch (DatabaseException e) {
-        if (e.state() != SqlState.UNDEFINED_OBJECT) {
-          throw e;
-        }
+      if (session.settings().apply(name) instanceof String value) {
+        settings.put(name, value);
       }
     }
     if (isBelowOffset) {
@@ -98,18 +94,9 @@ record SessionFacts(
         "",
         zone,
         dateOrder,
-        this::setting,
+        settings::get,
         SearchEffort.rows(settings::get),
         new SequenceValues(),
         new AbsentSession(transactionStart));
-  }
-
-  private String setting(String name) {
-    String value = settings.get(name);
-    if (value == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT, "a plan fragment has no setting \"" + name + "\"");
-    }
-    return value;
   }
 }
