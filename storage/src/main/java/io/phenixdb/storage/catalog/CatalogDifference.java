@@ -1,5 +1,8 @@
 package io.phenixdb.storage.catalog;
 
+import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.Locale;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.RowType;
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a statement changes in the objects that stored texts can use. Confined to one thread. */
 public final class CatalogDifference {
+  /** Such a name has no escaped spelling in a stored text. */
+  private static final Pattern PLAIN_NAME = Pattern.compile("\\w+");
+
   private final Catalog before;
   private final Catalog after;
   private final Set<Long> changed = new TreeSet<>();
@@ -119,6 +125,31 @@ public final class CatalogDifference {
             || !(SchemaMember.of(before, id) instanceof SchemaMember old
                 && SchemaMember.of(after, id) instanceof SchemaMember now
                 && old.name().equals(now.name())));
+  }
+
+  /**
+   * Whether all that changes are the name of a table and which columns it has, and a text cannot
+   * contain the table's name or that of a column that comes, goes or is renamed.
+   */
+  public boolean changesOnlyNamesOutsideOf(long tableId, String sql) {
+    if (!changed.equals(Set.of(tableId))
+        || !retyped.isEmpty()
+        || !(before.table(tableId) instanceof TableDefinition old)
+        || !(after.table(tableId) instanceof TableDefinition now)
+        || old.partitioning() != null) {
+      return false;
+    }
+    String text = sql.toLowerCase(Locale.ROOT);
+    Stream<String> lost =
+        old.visibleColumns().stream()
+            .filter(column ->
+                now.ordinalOf(column.id()) < 0
+                    || !nameOf(new Reference(tableId, column.name())).equals(column.name()))
+            .map(ColumnDefinition::name);
+    return Stream.of(Stream.of(old.name().name(), now.name().name()), lost, newColumns.stream())
+        .flatMap(names -> names)
+        .allMatch(name ->
+            PLAIN_NAME.matcher(name).matches() && !text.contains(name.toLowerCase(Locale.ROOT)));
   }
 
   /** Whether any relation gets a column of a name. */

@@ -177,7 +177,15 @@ public final class ChangeBinder {
           .filter(text -> text.kind() != Kind.DEFAULT || !difference.retyped().isEmpty())
           .forEach(texts::add);
     }
+    texts.removeIf(text -> isUntouched(text, difference));
     return texts;
+  }
+
+  /** Whether a text is over the row of the one table that changes, and names nothing that does. */
+  private boolean isUntouched(StoredText text, CatalogDifference difference) {
+    return (text.kind() == Kind.CHECK || text.kind() == Kind.GENERATED || text.kind() == Kind.INDEX)
+        && before.binding(text.ownerId(), text.sql()) != null
+        && difference.changesOnlyNamesOutsideOf(text.ownerId(), text.sql());
   }
 
   private void bindNew(StoredText text, CatalogDifference difference) {
@@ -302,27 +310,33 @@ public final class ChangeBinder {
   /** Adds the parts of continuous aggregates, which are derived from texts. */
   private List<CatalogChange> withDerived(List<CatalogChange> changes) {
     List<CatalogChange> all = new ArrayList<>(changes);
-    Catalog after = before.after(joined(changes, bindChange()));
-    for (long id :
+    List<TableDefinition> aggregates =
         changes.stream()
             .flatMap(change -> StoredTexts.owners(change, before).stream())
             .distinct()
-            .toList()) {
-      if (after.table(id) instanceof TableDefinition table
-          && before.table(id) instanceof TableDefinition old) {
-
-        if (old.continuous() != null && !Objects.equals(table.query(), old.query())) {
-          all.add(
-              new CatalogChange.AlterTable(
-                  ContinuousAggregatePlanner.withNewParts(
-                      table, scope.in(scope.context().unrestrictedIn(after).insideQuery(table)))));
-        }
+            .flatMap(id -> Stream.ofNullable(before.table(id)))
+            .filter(table -> table.continuous() != null)
+            .toList();
+    if (aggregates.isEmpty()) {
+      return all;
+    }
+    Catalog after = before.after(joined(changes, bindChange()));
+    for (TableDefinition old : aggregates) {
+      if (after.table(old.id()) instanceof TableDefinition table
+          && !Objects.equals(table.query(), old.query())) {
+        all.add(
+            new CatalogChange.AlterTable(
+                ContinuousAggregatePlanner.withNewParts(
+                    table, scope.in(scope.context().unrestrictedIn(after).insideQuery(table)))));
       }
     }
     return all;
   }
 
   private void verify(List<CatalogChange> changes) {
+    if (followers.isEmpty()) {
+      return;
+    }
     // While the attributes of a type change, its columns have an anonymous type for one stage.
     boolean ofType = changes.stream().anyMatch(CatalogChange.PutType.class::isInstance);
     List<CatalogChange> lasting =
