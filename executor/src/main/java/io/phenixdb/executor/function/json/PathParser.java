@@ -298,7 +298,10 @@ final class PathParser {
       case '"' -> {
         int start = at;
         at = reader.skipString(at);
-        return literal(text.substring(start, at));
+        // A result of the path must have the spelling of JSONB.
+        StringBuilder canonical = new StringBuilder();
+        JsonText.quote(canonical, reader.string(start));
+        return literal(canonical.toString());
       }
       case '(' -> {
         at++;

@@ -24,6 +24,10 @@ final class JsonForms {
       Set.of(
           JsonFunction.JSON_FIELD,
           JsonFunction.JSON_PATH,
+          JsonFunction.JSON_PATH_QUERY,
+          JsonFunction.JSON_PATH_QUERY_FIRST,
+          JsonFunction.JSONB_PATH_ELEMENTS_TZ,
+          JsonFunction.JSONB_PATH_QUERY_FIRST_TZ,
           JsonFunction.JSON_ELEMENTS,
           JsonFunction.JSON_MEMBERS);
 
