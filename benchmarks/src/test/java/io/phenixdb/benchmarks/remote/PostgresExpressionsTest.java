@@ -55,8 +55,8 @@ class PostgresExpressionsTest {
     }
   }
 
-  private static ExpressionCampaign compare(TestPostgres postgres, long seed, int count, Predicate<String> judged)
-      throws Exception {
+  private static ExpressionCampaign compare(
+      TestPostgres postgres, long seed, int count, Predicate<String> judged) throws Exception {
     ExpressionCampaign campaign = new ExpressionCampaign(seed);
     try (postgres;
         DatabaseServer phenix = DatabaseServer.phenixForPostgres()) {
@@ -90,9 +90,11 @@ class PostgresExpressionsTest {
     assumeTrue(TestPostgres.version18().isPresent(), "PHENIX_POSTGRES_18_BIN is not set");
     long seed = Long.getLong("phenix.test.seed", 39);
     int count = 5_000 * Integer.getInteger("phenix.test.scale", 1);
-    ExpressionCampaign campaign = compare(TestPostgres.startWithDefaults(), seed, count, OF_RELEASE_18.negate());
+    ExpressionCampaign campaign =
+        compare(TestPostgres.startWithDefaults(), seed, count, OF_RELEASE_18.negate());
     ExpressionCampaign release18 =
-        compare(TestPostgres.start(TestPostgres.version18().orElseThrow()), seed, count, OF_RELEASE_18);
+        compare(
+            TestPostgres.start(TestPostgres.version18().orElseThrow()), seed, count, OF_RELEASE_18);
     Files.createDirectories(Path.of(REPORT).getParent());
     List<String> differences = differences(campaign, release18);
     Files.write(Path.of(REPORT), differences);

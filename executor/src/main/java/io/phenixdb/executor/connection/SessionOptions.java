@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import java.util.Objects;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.expression.ClientSocket;
@@ -23,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -178,7 +178,8 @@ final class SessionOptions {
       return ofApplication;
     } else if (!(services.systemSetting(known) instanceof SystemSetting ofSystem)) {
       return null;
-    } else if (known.equals("port") && modes.gate().status().socket() instanceof ClientSocket socket) {
+    } else if (known.equals("port")
+        && modes.gate().status().socket() instanceof ClientSocket socket) {
       return Integer.toString(socket.server().getPort());
     } else {
       return ofSystem.current().get();

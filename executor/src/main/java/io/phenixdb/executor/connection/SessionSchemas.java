@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import java.util.Collection;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 

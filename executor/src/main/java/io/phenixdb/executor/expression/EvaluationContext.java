@@ -1,7 +1,7 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.expression.lock.CancellableWait;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.storage.column.batch.ColumnVector;

@@ -239,8 +239,10 @@ class ArithmeticTest {
     assertEquals(8.0, value(call(MathFunction.POWER, type, constant(2, type), constant(3, type))));
     assertFails(
         SqlState.INVALID_ARGUMENT_FOR_POWER, call(MathFunction.SQRT, type, constant(-1.0, type)));
-    assertFails(SqlState.INVALID_ARGUMENT_FOR_LOGARITHM, call(MathFunction.LN, type, constant(0.0, type)));
-    assertFails(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, call(MathFunction.ASIN, type, constant(2.0, type)));
+    assertFails(
+        SqlState.INVALID_ARGUMENT_FOR_LOGARITHM, call(MathFunction.LN, type, constant(0.0, type)));
+    assertFails(
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE, call(MathFunction.ASIN, type, constant(2.0, type)));
     assertFails(
         SqlState.NUMERIC_VALUE_OUT_OF_RANGE, call(MathFunction.EXP, type, constant(1e6, type)));
     assertFails(

@@ -133,7 +133,8 @@ class FunctionsTest {
     truth(true, PatternFunction.ILIKE, text("ABC"), text("a%"));
     truth(true, PatternFunction.LIKE, text("a_c"), text("a!_c"), text("!"));
     assertFails(
-        SqlState.INVALID_ESCAPE_SEQUENCE, call(PatternFunction.LIKE, TRUTH, text("a"), text("a\\")));
+        SqlState.INVALID_ESCAPE_SEQUENCE,
+        call(PatternFunction.LIKE, TRUTH, text("a"), text("a\\")));
   }
 
   @Test

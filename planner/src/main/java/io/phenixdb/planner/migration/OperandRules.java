@@ -1,7 +1,6 @@
 package io.phenixdb.planner.migration;
 
 import io.phenixdb.planner.binder.value.CommonTypes;
-import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.binder.value.Literals;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.WiderTypes;
@@ -9,7 +8,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +24,9 @@ final class OperandRules {
         continue;
       }
       DataType other = site.type(1 - i);
-      if (site.name.equals("||") && other.component() != null && !text.matches("(?s)\\s*[\\[{].*")) {
+      if (site.name.equals("||")
+          && other.component() != null
+          && !text.matches("(?s)\\s*[\\[{].*")) {
         site.rename(i == 0 ? "array_prepend" : "array_append");
       } else if (typeOfString(site, text, other) instanceof DataType type) {
         site.cast(site.operands.get(i), type);

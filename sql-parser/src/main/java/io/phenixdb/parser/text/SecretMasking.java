@@ -136,11 +136,7 @@ public final class SecretMasking {
       show(token);
     }
     // As in set_config('app.secret', 'value').
-    boolean name =
-        !masking
-            && token.length() < 100
-            && token.indexOf(' ') < 0
-            && namesSecret(token);
+    boolean name = !masking && token.length() < 100 && token.indexOf(' ') < 0 && namesSecret(token);
     stringIsSecret |= name;
     previous = name ? "'" : "";
   }

@@ -1,7 +1,5 @@
 package io.phenixdb.sqltests.expression;
 
-import java.util.function.Predicate;
-import java.util.LinkedHashMap;
 import io.phenixdb.sqltests.expression.ExpressionRunner.Outcome;
 import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import java.sql.Connection;
@@ -9,11 +7,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs random expressions and collects those whose results differ. Confined to one thread. */
@@ -115,7 +115,8 @@ public final class ExpressionCampaign {
    *
    * @param wanted chooses the expressions to compare, by their texts with constants
    */
-  public void compareWithPostgres(Connection database, Connection postgres, int count, Predicate<String> wanted)
+  public void compareWithPostgres(
+      Connection database, Connection postgres, int count, Predicate<String> wanted)
       throws SQLException {
     ExpressionRunner runner = new ExpressionRunner(database);
     ExpressionRunner reference = new ExpressionRunner(postgres);

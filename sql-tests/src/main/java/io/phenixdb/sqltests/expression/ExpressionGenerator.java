@@ -1,7 +1,5 @@
 package io.phenixdb.sqltests.expression;
 
-import io.phenixdb.sqltests.expression.RandomExpression.Form;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.builtin.ExtendedFunction;
@@ -9,17 +7,19 @@ import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the expressions of one operation: a cast, an operator, a special form or a variant of a

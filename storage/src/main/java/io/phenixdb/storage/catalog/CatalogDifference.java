@@ -1,8 +1,5 @@
 package io.phenixdb.storage.catalog;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.Locale;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.RowType;
@@ -10,10 +7,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a statement changes in the objects that stored texts can use. Confined to one thread. */

@@ -403,8 +403,7 @@ final class Interpreter {
       }
       results.add(given, true);
     } else if (results.type() instanceof DeclaredType.Scalar scalar) {
-      results.add(
-          statements.named(statements.value(value, scope), scalar.reference()));
+      results.add(statements.named(statements.value(value, scope), scalar.reference()));
     }
   }
 

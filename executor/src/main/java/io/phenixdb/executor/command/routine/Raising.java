@@ -58,9 +58,7 @@ final class Raising {
     String code = Conditions.code(condition);
     String message =
         raise.format() instanceof Sql format
-            ? formatted(
-                requireNonNull(textOf.apply(format)),
-                raise.values().iterator(), textOf)
+            ? formatted(requireNonNull(textOf.apply(format)), raise.values().iterator(), textOf)
             : options.getOrDefault("message", condition);
     UnaryOperator<String> option = name -> options.getOrDefault(name, "");
     if (error) {
@@ -78,7 +76,8 @@ final class Raising {
         new Notice(raise.level(), code, message, option.apply("detail"), option.apply("hint")));
   }
 
-  private static String formatted(String format, Iterator<Sql> values, Function<Sql, @Nullable String> textOf) {
+  private static String formatted(
+      String format, Iterator<Sql> values, Function<Sql, @Nullable String> textOf) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < format.length(); i++) {
       if (format.charAt(i) != '%') {

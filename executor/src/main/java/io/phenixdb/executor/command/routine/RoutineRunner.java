@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command.routine;
 
-import io.phenixdb.executor.value.codec.RowCodec;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -8,7 +7,7 @@ import io.phenixdb.executor.operator.Routines;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.VariableConflict;
@@ -30,7 +29,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

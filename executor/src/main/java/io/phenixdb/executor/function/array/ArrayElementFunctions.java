@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.array;
 
-import java.util.stream.IntStream;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.executor.value.codec.ValueOrder;
@@ -10,6 +9,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Functions that look for elements of arrays or change them; an element equals another when both

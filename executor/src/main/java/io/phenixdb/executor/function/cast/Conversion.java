@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.cast;
 
-import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
@@ -10,6 +9,7 @@ import io.phenixdb.executor.value.codec.JsonbParser;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.TypeCodec;
 import io.phenixdb.executor.value.codec.ValueText;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;

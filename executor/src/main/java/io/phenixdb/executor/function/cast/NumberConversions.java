@@ -2,7 +2,6 @@ package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;

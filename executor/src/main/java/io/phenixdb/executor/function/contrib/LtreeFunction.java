@@ -20,7 +20,6 @@ import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
-import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +118,8 @@ public enum LtreeFunction implements ComputedFunction {
   private static <T> Decoder<T> queries(Function<String, T> parse) {
     Map<String, T> parsed = new HashMap<>();
     return (bytes, start, end) ->
-        parsed.computeIfAbsent(new String(bytes, start, end - start, StandardCharsets.UTF_8), parse);
+        parsed.computeIfAbsent(
+            new String(bytes, start, end - start, StandardCharsets.UTF_8), parse);
   }
 
   private static <T> RowFunction anyPair(

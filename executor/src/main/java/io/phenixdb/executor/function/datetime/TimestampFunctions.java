@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.datetime;
 
-import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
@@ -12,6 +11,7 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Infinity;
+import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -20,7 +20,6 @@ import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 
 /** Functions that make timestamps: of their parts, of another zone, of a grid. */
 final class TimestampFunctions {
@@ -105,9 +104,7 @@ final class TimestampFunctions {
             case TIMESTAMP_TZ -> DateTimes.toLocal(value, zone);
             case DATE -> DateTimes.toUtc(DateTimes.midnight(value), zone);
             case TIMESTAMP ->
-                DateTimes.toUtc(
-                    value,
-TimeZones.at(args.string(0, row), zone, value));
+                DateTimes.toUtc(value, TimeZones.at(args.string(0, row), zone, value));
             default -> throw Errors.invalidArgument("AT TIME ZONE of a value of " + args.type(1));
           });
     };
@@ -124,7 +121,8 @@ TimeZones.at(args.string(0, row), zone, value));
     }
     long width = stride.dayTimeMicros();
     if (width <= 0) {
-      throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "the width of DATE_BIN must be positive");
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "the width of DATE_BIN must be positive");
     }
     return TimeBuckets.floor(args.longAt(1, row), width, origin);
   }
@@ -147,8 +145,7 @@ TimeZones.at(args.string(0, row), zone, value));
   }
 
   private static void appendEpoch(Arguments args, int row, ColumnBuilder out) {
-    Object given =
-        args.type(0).extension() != null ? args.number(0, row) : args.boxed(0, row);
+    Object given = args.type(0).extension() != null ? args.number(0, row) : args.boxed(0, row);
     if (given instanceof Double seconds && !Double.isFinite(seconds)) {
       if (Double.isNaN(seconds)) {
         throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "a timestamp cannot be NaN");

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
-/** Functions from one or two DOUBLEs to a DOUBLE. An argument outside of a function's domain is an error. */
+/**
+ * Functions from one or two DOUBLEs to a DOUBLE. An argument outside of a function's domain is an
+ * error.
+ */
 public final class DoubleFunction implements Evaluator {
   private final DoubleBinaryOperator function;
   private final Evaluator first;
@@ -89,7 +92,8 @@ public final class DoubleFunction implements Evaluator {
                   + ") is not real: a negative number to a fraction");
     }
     if (base == 0 && exponent < 0) {
-      throw new DatabaseException(SqlState.INVALID_ARGUMENT_FOR_POWER, "POWER(0, " + exponent + ") is not defined");
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT_FOR_POWER, "POWER(0, " + exponent + ") is not defined");
     }
     // IEEE 754 gives 1 here, where Java gives NaN.
     double result =
@@ -117,14 +121,18 @@ public final class DoubleFunction implements Evaluator {
 
   private static double above(double x, String name) {
     if (x <= 0) {
-      throw new DatabaseException(SqlState.INVALID_ARGUMENT_FOR_LOGARITHM, name + " of " + x + ": the argument must be above 0");
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT_FOR_LOGARITHM,
+          name + " of " + x + ": the argument must be above 0");
     }
     return x;
   }
 
   private static double unit(double x, String name) {
     if (Math.abs(x) > 1) {
-      throw new DatabaseException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, name + " of " + x + ": the argument must be between -1 and 1");
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          name + " of " + x + ": the argument must be between -1 and 1");
     }
     return x;
   }

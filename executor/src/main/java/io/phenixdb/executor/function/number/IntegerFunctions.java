@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.number;
 
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
@@ -9,6 +7,8 @@ import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -102,7 +102,8 @@ public final class IntegerFunctions {
         || low == high
         || !Double.isFinite(low)
         || !Double.isFinite(high)) {
-      throw new DatabaseException(SqlState.INVALID_ARGUMENT_FOR_WIDTH_BUCKET, 
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT_FOR_WIDTH_BUCKET,
           "WIDTH_BUCKET needs a number, two different finite bounds and at least one bucket");
     }
     double share =

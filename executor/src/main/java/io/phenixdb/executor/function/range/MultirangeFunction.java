@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.range;
 
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.error.DatabaseException;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
 
@@ -14,6 +12,8 @@ import io.phenixdb.executor.value.codec.ValueRange;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -11,8 +11,6 @@ import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.type.TypeKind;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

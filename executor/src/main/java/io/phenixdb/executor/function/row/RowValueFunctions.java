@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.row;
 
-import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.json.JsonRecords;
@@ -8,6 +7,7 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
@@ -26,7 +26,12 @@ public final class RowValueFunctions {
     return switch (function) {
       case ROW -> RowValueFunctions::row;
       case FIELD ->
-          args -> (row, out) -> BoxedValues.append(out, RowCodec.field((BytesColumn) args.column(0), args.position(0, row), args.intAt(1, row)));
+          args ->
+              (row, out) ->
+                  BoxedValues.append(
+                      out,
+                      RowCodec.field(
+                          (BytesColumn) args.column(0), args.position(0, row), args.intAt(1, row)));
       case FIELDS_BY_NAME ->
           args ->
               (row, out) ->

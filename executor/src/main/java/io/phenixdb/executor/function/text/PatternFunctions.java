@@ -1,15 +1,14 @@
 package io.phenixdb.executor.function.text;
 
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.regex.Regex;
 import io.phenixdb.executor.function.regex.RegexpFunctions;
 import io.phenixdb.executor.function.regex.SimilarPattern;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.IntFunction;
@@ -133,7 +132,8 @@ public final class PatternFunctions {
     }
     String escape = args.string(index, row);
     if (escape.codePointCount(0, escape.length()) > 1) {
-      throw new DatabaseException(SqlState.INVALID_ESCAPE_SEQUENCE, "the escape '" + escape + "' is not one character");
+      throw new DatabaseException(
+          SqlState.INVALID_ESCAPE_SEQUENCE, "the escape '" + escape + "' is not one character");
     }
     return escape.isEmpty() ? -1 : escape.codePointAt(0);
   }

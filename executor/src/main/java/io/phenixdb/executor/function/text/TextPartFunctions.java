@@ -49,7 +49,8 @@ final class TextPartFunctions {
       if (args.count() > 2) {
         long length = args.longAt(2, row);
         if (length < 0) {
-          throw new DatabaseException(SqlState.SUBSTRING_ERROR, "SUBSTRING of a negative length: " + length);
+          throw new DatabaseException(
+              SqlState.SUBSTRING_ERROR, "SUBSTRING of a negative length: " + length);
         }
         to = from > Long.MAX_VALUE - length ? Long.MAX_VALUE : from + length;
       }

@@ -104,7 +104,9 @@ enum PathFunction {
     } else if (node instanceof ProcessingInstruction instruction) {
       return instruction.getTarget();
     }
-    return node.getLocalName() == null ? "" : this == NAME ? node.getNodeName() : node.getLocalName();
+    return node.getLocalName() == null
+        ? ""
+        : this == NAME ? node.getNodeName() : node.getLocalName();
   }
 
   private String beside(String text, String separator) {
@@ -112,7 +114,9 @@ enum PathFunction {
     if (at < 0) {
       return "";
     }
-    return this == SUBSTRING_BEFORE ? text.substring(0, at) : text.substring(at + separator.length());
+    return this == SUBSTRING_BEFORE
+        ? text.substring(0, at)
+        : text.substring(at + separator.length());
   }
 
   private static Stream<String> words(String text) {
@@ -161,7 +165,8 @@ enum PathFunction {
 
   private static boolean hasLanguage(Node node, String wanted) {
     for (Node up = node; up != null; up = PathAxis.parent(up)) {
-      if (up instanceof Element element && element.hasAttributeNS(XMLConstants.XML_NS_URI, "lang")) {
+      if (up instanceof Element element
+          && element.hasAttributeNS(XMLConstants.XML_NS_URI, "lang")) {
         String language = element.getAttributeNS(XMLConstants.XML_NS_URI, "lang") + "-";
         return language.regionMatches(true, 0, wanted + "-", 0, wanted.length() + 1);
       }

@@ -170,7 +170,8 @@ final class XPathParser {
       tokens.expect("::");
     }
     String name = tokens.next();
-    return new PathStep(axis, tokens.take("(") ? kindTest(name) : nameTest(name, axis), predicates());
+    return new PathStep(
+        axis, tokens.take("(") ? kindTest(name) : nameTest(name, axis), predicates());
   }
 
   private Predicate<Node> kindTest(String kind) {

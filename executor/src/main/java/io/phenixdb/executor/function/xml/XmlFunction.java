@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.xml;
 
-import io.phenixdb.executor.value.codec.ArrayText;
-import java.util.stream.Stream;
 import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
@@ -15,6 +13,7 @@ import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.Preparation;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.codec.ArrayText;
 import io.phenixdb.executor.value.xml.XmlText;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.storage.column.type.DataType;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Node;
 
@@ -130,9 +130,12 @@ public enum XmlFunction implements ComputedFunction {
     Stream<String> names =
         XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
             .map(text -> new String((byte[]) text, StandardCharsets.UTF_8));
-    boolean ofPairs = this != XML_TABLE_COLUMN && args.count() > 2 && args.type(2).dimensions() == 1;
+    boolean ofPairs =
+        this != XML_TABLE_COLUMN && args.count() > 2 && args.type(2).dimensions() == 1;
     return args.prepared(
-        argument, row, new Namespaces((ofPairs ? names.flatMap(XmlFunction::pair) : names).toList()));
+        argument,
+        row,
+        new Namespaces((ofPairs ? names.flatMap(XmlFunction::pair) : names).toList()));
   }
 
   /** The prefix and the URI in the text of an array; 22000 for another text. */

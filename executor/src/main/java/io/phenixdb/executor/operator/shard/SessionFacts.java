@@ -9,8 +9,6 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;

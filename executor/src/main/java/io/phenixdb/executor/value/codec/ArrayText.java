@@ -58,7 +58,9 @@ public final class ArrayText {
       String element = trimmed(body.substring(start, Math.max(start, end)));
       // In braces, nothing may follow the quote that closes an element.
       if (end < 0
-          || (braces && element.startsWith("\"") && closingQuote(element, 0) < element.length() - 1)) {
+          || (braces
+              && element.startsWith("\"")
+              && closingQuote(element, 0) < element.length() - 1)) {
         throw Errors.badText(text, type);
       }
       out.add(element(element, list));

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.value.codec;
 
-import java.nio.ByteBuffer;
-import java.util.Objects;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes values as bytes, each prefixed with a tag for its layout. The format is stored. */

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.value.codec;
 
-import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedValues;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.value.ltree;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** A pattern for one label: a word with any of the modifiers {@code %}, {@code @} and {@code *}. */

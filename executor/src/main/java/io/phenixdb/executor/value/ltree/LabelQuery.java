@@ -1,10 +1,10 @@
 package io.phenixdb.executor.value.ltree;
 
-import java.util.List;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -75,8 +75,7 @@ public final class LabelQuery {
     }
     require(!tokens.isEmpty());
     LabelPattern word = LabelPattern.parse(tokens.remove());
-    return new LabelQuery(
-        ' ', word.toString(), word::matchesAny);
+    return new LabelQuery(' ', word.toString(), word::matchesAny);
   }
 
   private static boolean take(Deque<String> tokens, String sign) {

@@ -92,9 +92,7 @@ public final class PathQuery {
       int end = 0; // The labels from start up to here match the item.
       for (int start = reached.nextSetBit(0); start >= 0; start = reached.nextSetBit(start + 1)) {
         end = Math.max(end, start);
-        while (end < labels.size()
-            && end - start < item.max()
-            && item.matches(labels.get(end))) {
+        while (end < labels.size() && end - start < item.max() && item.matches(labels.get(end))) {
           end++;
         }
         if (start + item.min() <= end) {

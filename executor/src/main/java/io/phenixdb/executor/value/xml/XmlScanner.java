@@ -195,7 +195,10 @@ public final class XmlScanner {
   private static boolean isCharacter(int c) {
     return c < Character.MIN_SURROGATE
         ? c >= ' ' || isBlank(c)
-        : c > Character.MAX_SURROGATE && c != 0xFFFE && c != 0xFFFF && c <= Character.MAX_CODE_POINT;
+        : c > Character.MAX_SURROGATE
+            && c != 0xFFFE
+            && c != 0xFFFF
+            && c <= Character.MAX_CODE_POINT;
   }
 
   /** Whether a character is white space in XML. */

@@ -23,18 +23,45 @@ class XmlPathTest {
           + "<div xml:lang='en-GB'>text</div></a>";
   private static final List<String> AXES =
       List.of(
-          "", "", "", "descendant::", "descendant-or-self::", "self::", "parent::", "ancestor::",
-          "ancestor-or-self::", "following::", "following-sibling::", "preceding::",
+          "",
+          "",
+          "",
+          "descendant::",
+          "descendant-or-self::",
+          "self::",
+          "parent::",
+          "ancestor::",
+          "ancestor-or-self::",
+          "following::",
+          "following-sibling::",
+          "preceding::",
           "preceding-sibling::");
   private static final List<String> TESTS = List.of("*", "*", "a", "b", "div", "text()");
   private static final List<String> PREDICATES =
       List.of("", "", "", "[1]", "[2]", "[@n]", "[@n = 2]", "[. > 4]", "[not(*)]", "[b or c]");
   private static final List<String> USES =
       List.of(
-          "#", "#", "#/@*", "#/..", "# | #", "(#)[last()]", "count(#) * 2 - 1", "sum(#) div 2",
-          "name(#)", "# = #", "# != #", "# <= 5", "# = true()", "concat(#, '-', count(#) mod 2)",
-          "normalize-space(#)", "substring(#, 1.5, 2)", "translate(#, '345', 'ab')",
-          "substring-after(#, '5')", "string-length(#)", "round(-number(#))", "#[lang('en')]",
+          "#",
+          "#",
+          "#/@*",
+          "#/..",
+          "# | #",
+          "(#)[last()]",
+          "count(#) * 2 - 1",
+          "sum(#) div 2",
+          "name(#)",
+          "# = #",
+          "# != #",
+          "# <= 5",
+          "# = true()",
+          "concat(#, '-', count(#) mod 2)",
+          "normalize-space(#)",
+          "substring(#, 1.5, 2)",
+          "translate(#, '345', 'ab')",
+          "substring-after(#, '5')",
+          "string-length(#)",
+          "round(-number(#))",
+          "#[lang('en')]",
           "contains(#, '4') and starts-with(#, '3')");
 
   private final Random random = new Random(SEED);

@@ -13,8 +13,14 @@ class XmlScannerTest {
   private static final long SEED = 108;
   private static final List<String> WELL_FORMED =
       List.of(
-          "<a/>", "<é b = '1' c=\"&lt;'\" >x</é >", "<!-- c - d -->", "<?p q?>", "<![CDATA[<&]]>",
-          "&amp;&#65;&#x1F600;", " ", "a]]b>");
+          "<a/>",
+          "<é b = '1' c=\"&lt;'\" >x</é >",
+          "<!-- c - d -->",
+          "<?p q?>",
+          "<![CDATA[<&]]>",
+          "&amp;&#65;&#x1F600;",
+          " ",
+          "a]]b>");
   private static final List<String> DAMAGE =
       List.of(
           "", "<", ">", "&", "'", "-", "/", " ", "]]>", "&#0;", "&x;", "\1", " b='2'", "1", "?",

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.binder.expression;
 
-import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.scope.AggregateUse;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Clause;
 import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
+import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Comparisons;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.FixedScales;
@@ -231,7 +231,8 @@ final class AggregateBinder {
     if (element.kind() != TypeKind.VARCHAR || element.precision() == DataType.UNBOUNDED) {
       return null;
     }
-    DataType unlimited = DataType.varchar(Math.max(element.precision(), CommonTypes.LONGEST_VARCHAR.precision()));
+    DataType unlimited =
+        DataType.varchar(Math.max(element.precision(), CommonTypes.LONGEST_VARCHAR.precision()));
     return make.arrayOf(make.type(unlimited, true));
   }
 

@@ -1,11 +1,7 @@
 package io.phenixdb.planner.binder.value;
 
-import io.phenixdb.storage.column.type.ExtendedKind;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
-import io.phenixdb.parser.datetime.DateOrder;
-import io.phenixdb.parser.datetime.DatetimeParser;
-import io.phenixdb.parser.datetime.DatetimeSyntaxException;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.NumericFunction;
@@ -14,6 +10,7 @@ import io.phenixdb.planner.logical.type.PhenixTypeSystem;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
@@ -73,9 +70,7 @@ final class Arithmetic {
                   ? make.type(DataType.INTERVAL_MICROS, false)
                   : subtracts ? other.getType() : make.type(DataType.DOUBLE, false);
           case INTERVAL_MONTH, INTERVAL_MICROS ->
-              adds || subtracts
-                  ? make.type(known, false)
-                  : make.type(DataType.DOUBLE, false);
+              adds || subtracts ? make.type(known, false) : make.type(DataType.DOUBLE, false);
           case EXTENDED ->
               known.is(ExtendedKind.CIDR) && subtracts
                   ? make.type(DataType.INET, false)

@@ -45,7 +45,9 @@ final class CastForms {
   private static @Nullable RexNode besideConstructor(
       Functions functions, Call call, ExtendedKind kind) {
     return call.size() == 1
-            && (call.type(0).is(kind) || call.type(0).isText() || Untyped.valueOf(call.get(0)) != null)
+            && (call.type(0).is(kind)
+                || call.type(0).isText()
+                || Untyped.valueOf(call.get(0)) != null)
         ? cast(functions, call, kind)
         : null;
   }

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.binder.value;
 
-import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -75,7 +75,9 @@ public final class CommonTypes {
               : require(common, value.getType(), construct, place);
     }
     RelDataType result =
-        staysReal(typed.stream().map(Expressions::typeOf).toList()) ? make.type(DataType.REAL, false) : Objects.requireNonNull(common);
+        staysReal(typed.stream().map(Expressions::typeOf).toList())
+            ? make.type(DataType.REAL, false)
+            : Objects.requireNonNull(common);
     return typed.stream().map(value -> coercion.convert(value, result)).toList();
   }
 
@@ -109,7 +111,8 @@ public final class CommonTypes {
     return types.contains(DataType.REAL)
         && types.stream()
             .allMatch(type ->
-                type.kind() == TypeKind.NULL || (type.isNumeric() && type.kind() != TypeKind.DOUBLE));
+                type.kind() == TypeKind.NULL
+                    || (type.isNumeric() && type.kind() != TypeKind.DOUBLE));
   }
 
   private RelDataType require(

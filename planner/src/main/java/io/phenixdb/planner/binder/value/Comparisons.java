@@ -1,9 +1,8 @@
 package io.phenixdb.planner.binder.value;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.planner.catalog.builtin.Parameters;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
@@ -13,6 +12,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.List;

@@ -1,11 +1,10 @@
 package io.phenixdb.planner.binder.value;
 
-import io.phenixdb.planner.catalog.builtin.ArrayFunction;
-import java.util.Set;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.vector.VectorLiterals;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.ResultType;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
@@ -25,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexLiteral;

@@ -142,8 +142,8 @@ final class ValueForms {
   }
 
   /**
-   * In PostgreSQL the sign of a decimal has no fractional digits, and that of an integer or a
-   * REAL is a double.
+   * In PostgreSQL the sign of a decimal has no fractional digits, and that of an integer or a REAL
+   * is a double.
    */
   private static @Nullable RexNode sign(Functions functions, Call call) {
     boolean inexact = becomesDouble(call.type(0));

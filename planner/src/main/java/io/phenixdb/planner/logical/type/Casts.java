@@ -1,7 +1,7 @@
 package io.phenixdb.planner.logical.type;
 
-import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
