@@ -1,11 +1,11 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.parser.dml.DeleteStatement;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.graph.EntityStatement;

@@ -1,26 +1,29 @@
 package io.phenixdb.benchmarks.time;
 
-import java.util.regex.Pattern;
-import java.util.function.Consumer;
-import java.util.ArrayList;
-import java.util.List;
 import io.phenixdb.benchmarks.measure.Measurement;
-import io.phenixdb.benchmarks.tsbs.TsbsRun;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.report.ResultTable;
+import io.phenixdb.benchmarks.tsbs.TsbsRun;
 import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code ./phenix bench time}: prints a table of what a {@link TimeRun} and a {@link TsbsRun} measure. */
+/**
+ * {@code ./phenix bench time}: prints a table of what a {@link TimeRun} and a {@link TsbsRun}
+ * measure.
+ */
 @Command(
     name = "bench time",
     mixinStandardHelpOptions = true,
@@ -35,7 +38,10 @@ public final class TimeCommand implements Callable<Integer> {
   @Option(names = "--rows", paramLabel = "N", description = "readings (default: 100000000)")
   private long rows = 100_000_000;
 
-  @Option(names = "--seconds", paramLabel = "S", description = "of writing; each query of TSBS gets a tenth (default: 20)")
+  @Option(
+      names = "--seconds",
+      paramLabel = "S",
+      description = "of writing; each query of TSBS gets a tenth (default: 20)")
   private double seconds = 20;
 
   @Option(names = "--peers", description = "DuckDB and QuestDB too, and PostgreSQL if installed")
@@ -67,7 +73,8 @@ public final class TimeCommand implements Callable<Integer> {
     Path folder = Files.createTempDirectory("phenix-time");
     try {
       if (only.matcher("readings").find()) {
-        measurements.addAll(readings(new TimeRun(new Readings(rows), writing, progress), folder, progress));
+        measurements.addAll(
+            readings(new TimeRun(new Readings(rows), writing, progress), folder, progress));
       }
       TsbsRun.Options options = new TsbsRun.Options(tsbsRows, writing.dividedBy(20), peers, only);
       measurements.addAll(

@@ -26,7 +26,8 @@ record Answer(long rows, long labels, double sum) {
           case null -> label *= 37;
           case Number number -> numbers += column * number.doubleValue();
           case Timestamp time ->
-              label = 31 * label + Duration.between(Fleet.START, time.toLocalDateTime()).toSeconds();
+              label =
+                  31 * label + Duration.between(Fleet.START, time.toLocalDateTime()).toSeconds();
           case Object text -> label = 31 * label + text.hashCode();
         }
       }

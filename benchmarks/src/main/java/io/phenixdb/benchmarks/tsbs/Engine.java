@@ -85,7 +85,9 @@ enum Engine {
       case QUESTDB ->
           execute(
               connection,
-              create.replace("FLOAT8", "DOUBLE").replace("TEXT", series.isEmpty() ? "SYMBOL" : "SYMBOL CAPACITY 8192 INDEX")
+              create
+                      .replace("FLOAT8", "DOUBLE")
+                      .replace("TEXT", series.isEmpty() ? "SYMBOL" : "SYMBOL CAPACITY 8192 INDEX")
                   + (series.isEmpty() ? "" : " TIMESTAMP(time) PARTITION BY DAY BYPASS WAL"),
               "INSERT INTO " + table + " SELECT * FROM read_parquet('" + table + ".parquet')");
       case PHENIX, POSTGRES -> {

@@ -22,8 +22,16 @@ record Fleet(int hosts, int steps) {
   static final List<String> FLEETS = List.of("East", "West", "North", "South");
   static final List<String> METRICS =
       List.of(
-          "usage_user", "usage_system", "usage_idle", "usage_nice", "usage_iowait", "usage_irq",
-          "usage_softirq", "usage_steal", "usage_guest", "usage_guest_nice");
+          "usage_user",
+          "usage_system",
+          "usage_idle",
+          "usage_nice",
+          "usage_iowait",
+          "usage_irq",
+          "usage_softirq",
+          "usage_steal",
+          "usage_guest",
+          "usage_guest_nice");
 
   private static final int MAX_STEPS = 10_000;
   private static final int MIN_HOSTS = 20;
@@ -69,8 +77,13 @@ record Fleet(int hosts, int steps) {
         "truck_",
         trucks(),
         List.of(
-            degrees, degrees, new Walk(5_000, 10, 1), new Walk(20, 0.6, 1), new Walk(360, 5, 1),
-            new Walk(100, 5, 1), new Walk(50, 5, 10)));
+            degrees,
+            degrees,
+            new Walk(5_000, 10, 1),
+            new Walk(20, 0.6, 1),
+            new Walk(360, 5, 1),
+            new Walk(100, 5, 1),
+            new Walk(50, 5, 10)));
     write(
         folder.resolve("diagnostics.csv"),
         "truck_",

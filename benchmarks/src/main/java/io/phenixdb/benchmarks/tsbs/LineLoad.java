@@ -28,7 +28,9 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The first rows of the hosts in InfluxDB's line protocol, with ten tags each. Used by one thread. */
+/**
+ * The first rows of the hosts in InfluxDB's line protocol, with ten tags each. Used by one thread.
+ */
 final class LineLoad {
   private static final int MAX_LINES = 2_000_000;
   private static final int BATCH_LINES = 10_000;
@@ -38,8 +40,15 @@ final class LineLoad {
   /** The tags beside the host's name, each with the number of its values. */
   private static final List<String> TAGS =
       List.of(
-          "region:9", "datacenter:27", "rack:100", "os:3", "arch:2", "team:4", "service:20",
-          "service_version:2", "service_environment:3");
+          "region:9",
+          "datacenter:27",
+          "rack:100",
+          "os:3",
+          "arch:2",
+          "team:4",
+          "service:20",
+          "service_version:2",
+          "service_environment:3");
 
   private final Path csv;
   private final List<byte[]> batches = new ArrayList<>();
@@ -103,10 +112,13 @@ final class LineLoad {
     }
   }
 
-  private void send(DatabaseServer server, Connection connection, int from, int to) throws Exception {
+  private void send(DatabaseServer server, Connection connection, int from, int to)
+      throws Exception {
     URI target = URI.create("http://127.0.0.1:" + server.port() + "/write");
     List<Callable<Integer>> requests =
-        batches.subList(from, to).stream().<Callable<Integer>>map(body -> () -> post(target, body)).toList();
+        batches.subList(from, to).stream()
+            .<Callable<Integer>>map(body -> () -> post(target, body))
+            .toList();
     try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
       for (Future<Integer> status : clients.invokeAll(requests)) {
         if (status.get() != HttpURLConnection.HTTP_NO_CONTENT) {
@@ -141,7 +153,11 @@ final class LineLoad {
     try (Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
       SqlEngine.execute(
           duck,
-          "COPY (FROM read_csv('" + csv + "', header = false)) TO '" + parquet + "' (COMPRESSION zstd)");
+          "COPY (FROM read_csv('"
+              + csv
+              + "', header = false)) TO '"
+              + parquet
+              + "' (COMPRESSION zstd)");
     }
     return Files.size(parquet);
   }

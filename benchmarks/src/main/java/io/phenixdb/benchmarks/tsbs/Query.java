@@ -54,7 +54,8 @@ record Query(String name, Map<Engine, String> texts) {
   String sql(Engine engine, Fleet fleet, int variant) {
     return PLACEHOLDER
         .matcher(engine.spelled(requireNonNull(texts.get(engine))))
-        .replaceAll(match -> value(match, fleet, new SplittableRandom(variant + match.group(1).hashCode())));
+        .replaceAll(match ->
+            value(match, fleet, new SplittableRandom(variant + match.group(1).hashCode())));
   }
 
   private static String value(MatchResult match, Fleet fleet, SplittableRandom random) {
@@ -70,7 +71,8 @@ record Query(String name, Map<Engine, String> texts) {
               .collect(Collectors.joining(", "));
       case "minutes" -> {
         int from = random.nextInt(Fleet.SPAN_SECONDS - 60 * number);
-        yield "time >= '%s' AND time < '%s'".formatted(Fleet.time(from), Fleet.time(from + 60L * number));
+        yield "time >= '%s' AND time < '%s'"
+            .formatted(Fleet.time(from), Fleet.time(from + 60L * number));
       }
       case "moment" -> "'" + Fleet.time(random.nextInt(3_600, Fleet.SPAN_SECONDS)) + "'";
       default -> throw new IllegalArgumentException(match.group());

@@ -49,7 +49,8 @@ public final class QuestServer {
     Path log = directory.resolve("server.txt");
     Process process =
         ChildJvm.of(
-                List.of("-XX:+UseParallelGC", "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"),
+                List.of(
+                    "-XX:+UseParallelGC", "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"),
                 QuestServer.class,
                 directory.toString())
             .redirectOutput(log.toFile())

@@ -28,11 +28,18 @@ record Ratios(Map<String, Map<String, Summary>> times, List<String> tiers) {
         double best = least(peers, peer -> median(byLabel, peer));
         all.add(ratio(query + ", to the best peer", tier, median(byLabel, tier) / best, 2));
       }
-      all.add(ratio(query + ", to WARM", "COLD", median(byLabel, "COLD") / median(byLabel, "WARM"), 3));
+      all.add(
+          ratio(query + ", to WARM", "COLD", median(byLabel, "COLD") / median(byLabel, "WARM"), 3));
     });
-    labels.forEach(label -> all.add(Measurement.single("geometric mean", label, mean(label), "ms")));
+    labels.forEach(
+        label -> all.add(Measurement.single("geometric mean", label, mean(label), "ms")));
     for (String tier : peers.isEmpty() ? List.<String>of() : tiers.subList(0, 2)) {
-      all.add(ratio("geometric mean, to the fastest peer", tier, mean(tier) / least(peers, this::mean), 0.5));
+      all.add(
+          ratio(
+              "geometric mean, to the fastest peer",
+              tier,
+              mean(tier) / least(peers, this::mean),
+              0.5));
     }
     return all;
   }
@@ -47,7 +54,10 @@ record Ratios(Map<String, Map<String, Summary>> times, List<String> tiers) {
 
   private double mean(String label) {
     return Math.exp(
-        times.values().stream().mapToDouble(each -> Math.log(median(each, label))).average().orElseThrow());
+        times.values().stream()
+            .mapToDouble(each -> Math.log(median(each, label)))
+            .average()
+            .orElseThrow());
   }
 
   private static Measurement ratio(String name, String tier, double value, double atMost) {

@@ -1,8 +1,8 @@
 package io.phenixdb.benchmarks.tsbs;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -103,7 +103,8 @@ public final class TsbsRun {
       queryPeer(Engine.QUESTDB, quest.url());
     }
     try (DatabaseServer postgres =
-        PostgresServer.start("shared_buffers=4GB", "work_mem=256MB", "max_wal_size=8GB", "jit=off")) {
+        PostgresServer.start(
+            "shared_buffers=4GB", "work_mem=256MB", "max_wal_size=8GB", "jit=off")) {
       if (postgres == null) {
         progress.accept("left out: PostgreSQL is not installed");
       } else {
@@ -154,7 +155,8 @@ public final class TsbsRun {
       try (ResultSet rows = statement.executeQuery(sql)) {
         Answer answer = Answer.of(rows);
         millis.add((System.nanoTime() - start) / 1e6);
-        Answer known = requireNonNull(answers.merge(query.name() + " " + variant, answer, (old, _) -> old));
+        Answer known =
+            requireNonNull(answers.merge(query.name() + " " + variant, answer, (old, _) -> old));
         if (!known.agrees(answer)) {
           throw new IllegalStateException(
               engine.title() + " answers " + answer + " in the place of " + known + " to " + sql);
@@ -185,10 +187,13 @@ public final class TsbsRun {
       try (DatabaseServer quest = QuestServer.start(newFolder(), folder)) {
         double peer = load.linesPerSecond(quest);
         results.add(Measurement.single(LOAD, quest.name(), peer, "rows/s"));
-        results.add(Measurement.single(LOAD + ", to QuestDB", own, rate / peer, "x").withGoal(Goal.atLeast(1)));
+        results.add(
+            Measurement.single(LOAD + ", to QuestDB", own, rate / peer, "x")
+                .withGoal(Goal.atLeast(1)));
       }
       results.add(
-          Measurement.single("size, to Parquet with zstd", own, (double) bytes / load.parquetBytes(), "x")
+          Measurement.single(
+                  "size, to Parquet with zstd", own, (double) bytes / load.parquetBytes(), "x")
               .withGoal(Goal.atMost(1.2)));
     }
     return results;

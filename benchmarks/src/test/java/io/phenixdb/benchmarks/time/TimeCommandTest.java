@@ -24,8 +24,18 @@ class TimeCommandTest {
   /** The command compares each answer with those of the plain query and the peers. */
   @Test
   void aSmallRunMeasuresAllParts() {
-    assertEquals(0, run("--rows", "20000", "--tsbs-rows", "40000", "--seconds", "0.4", "--peers"), out::toString);
-    for (String part : List.of("Parquet", "range of 10,000", "meanwhile: lag", "no aggregate", "lastpoint", "to QuestDB")) {
+    assertEquals(
+        0,
+        run("--rows", "20000", "--tsbs-rows", "40000", "--seconds", "0.4", "--peers"),
+        out::toString);
+    for (String part :
+        List.of(
+            "Parquet",
+            "range of 10,000",
+            "meanwhile: lag",
+            "no aggregate",
+            "lastpoint",
+            "to QuestDB")) {
       assertTrue(out.toString().contains(part), out::toString);
     }
   }

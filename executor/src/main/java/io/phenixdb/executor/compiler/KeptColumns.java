@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds the columns of long byte strings that an UPDATE only passes from the old row to the new one.
- * Its input need not read them. Stateless.
+ * Finds the columns of long byte strings that an UPDATE only passes from the old row to the new
+ * one. Its input need not read them. Stateless.
  */
 final class KeptColumns {
   private KeptColumns() {}

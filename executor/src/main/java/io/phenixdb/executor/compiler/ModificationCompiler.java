@@ -1,11 +1,11 @@
 package io.phenixdb.executor.compiler;
 
-import io.phenixdb.executor.operator.modify.DeferringInput;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowByRowOperator;
 import io.phenixdb.executor.operator.modify.ConflictRule;
+import io.phenixdb.executor.operator.modify.DeferringInput;
 import io.phenixdb.executor.operator.modify.DeleteModification;
 import io.phenixdb.executor.operator.modify.ForeignModification;
 import io.phenixdb.executor.operator.modify.InsertModification;
@@ -65,7 +65,8 @@ final class ModificationCompiler {
 
   private Modification compile(ModifyPlan.OfTable plan) {
     Operator rows = plans.input(plan, ReadColumns.all(plan.input()));
-    ModificationInput input = new ModificationInput(rows, () -> plans.triggeredInput(plan), deferring(plan));
+    ModificationInput input =
+        new ModificationInput(rows, () -> plans.triggeredInput(plan), deferring(plan));
     RowEvaluators evaluators = evaluators(plan);
     if (plan.isOfView()) {
       return new InsteadOfModification(plan, input, evaluators);

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.compiler;
 
-import java.util.Arrays;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.file.copy.FileScanOperator;
 import io.phenixdb.executor.file.copy.RecordsOperator;
@@ -86,6 +85,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;

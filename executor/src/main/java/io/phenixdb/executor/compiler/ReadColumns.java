@@ -1,8 +1,5 @@
 package io.phenixdb.executor.compiler;
 
-import io.phenixdb.storage.engine.read.ScanRequest;
-import java.util.stream.IntStream;
-import java.util.Arrays;
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
@@ -17,12 +14,15 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.engine.read.ScanRequest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +67,8 @@ final class ReadColumns {
   int[] stored(List<Integer> ordinals, @Nullable Expression filter) {
     BitSet needed = sparing ? and(filter).columns : null;
     int[] stored = new int[ordinals.size()];
-    Arrays.setAll(stored, i -> needed == null || needed.get(i) ? ordinals.get(i) : ScanRequest.ROW_ID);
+    Arrays.setAll(
+        stored, i -> needed == null || needed.get(i) ? ordinals.get(i) : ScanRequest.ROW_ID);
     return stored;
   }
 

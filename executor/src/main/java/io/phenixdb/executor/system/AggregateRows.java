@@ -63,7 +63,7 @@ final class AggregateRows {
         micros == null ? null : Double.valueOf(micros / 1_000.0),
         finalBefore == null ? null : shown(finalBefore, time, execution),
         error,
- new StatisticsAccess(execution).mayCount(view) ? Long.valueOf(staleness.lateRows()) : null);
+        new StatisticsAccess(execution).mayCount(view) ? Long.valueOf(staleness.lateRows()) : null);
   }
 
   /** A time as the session's clocks show it. */

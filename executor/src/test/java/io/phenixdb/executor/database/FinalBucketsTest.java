@@ -1,49 +1,28 @@
 package io.phenixdb.executor.database;
 
-import io.phenixdb.executor.session.PreparedStatement;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.command.time.BackgroundRefresh;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.DatabaseOptions;
-import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.engine.IsolationLevel;
-import io.phenixdb.storage.engine.StorageOptions;
-import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.runtime.json.JsonText;
-import io.phenixdb.storage.runtime.json.RecordJson;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.Random;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Stream;
 
 /** Final buckets of continuous aggregates take late rows, and can be deleted and recomputed. */
 class FinalBucketsTest extends AgingDatabase {
@@ -72,7 +51,9 @@ class FinalBucketsTest extends AgingDatabase {
       })
   void lateRowsAreMergedOnceWhateverHappensBeforeTheRefresh(String query) {
     createReadings(false);
-    run(session, "CREATE TABLE device AS SELECT g AS id, g AS v, 'd' || g AS name FROM generate_series(0, 2) g");
+    run(
+        session,
+        "CREATE TABLE device AS SELECT g AS id, g AS v, 'd' || g AS name FROM generate_series(0, 2) g");
     run(session, LOAD);
     run(session, FINAL + query);
     run(session, LOAD);
@@ -142,7 +123,10 @@ class FinalBucketsTest extends AgingDatabase {
     run(session, FINAL + BY_DEVICE);
     run(
         session,
-        FINAL.replace("daily", "weekly") + "SELECT TIME_BUCKET('1 week', day) AS week, " + rest + " GROUP BY 1");
+        FINAL.replace("daily", "weekly")
+            + "SELECT TIME_BUCKET('1 week', day) AS week, "
+            + rest
+            + " GROUP BY 1");
     assertRefused(LATE);
   }
 
@@ -157,9 +141,14 @@ class FinalBucketsTest extends AgingDatabase {
     long id = database.engine().catalog().table(new QualifiedName("main", "daily")).id();
     run(session, "SET ROLE reader");
     assertEquals(1, number("SELECT n FROM daily"));
-    assertState(SqlState.UNDEFINED_COLUMN, () -> run(session, "SELECT late_values FROM \"$continuous\".stale_" + id));
+    assertState(
+        SqlState.UNDEFINED_COLUMN,
+        () -> run(session, "SELECT late_values FROM \"$continuous\".stale_" + id));
     for (String refused :
-        List.of("SELECT * FROM \"$continuous\".late_" + id, "DELETE FROM daily", REFRESH + " WHERE TRUE")) {
+        List.of(
+            "SELECT * FROM \"$continuous\".late_" + id,
+            "DELETE FROM daily",
+            REFRESH + " WHERE TRUE")) {
       assertState(SqlState.INSUFFICIENT_PRIVILEGE, () -> run(session, refused));
     }
   }
@@ -198,7 +187,8 @@ class FinalBucketsTest extends AgingDatabase {
       assertSame("SELECT COUNT(*)::int FROM reading", "SELECT SUM(n)::int FROM monthly");
       after(Duration.ofSeconds(1));
     }
-    assertState(SqlState.FEATURE_NOT_SUPPORTED, () -> run(session, "DELETE FROM daily RETURNING n"));
+    assertState(
+        SqlState.FEATURE_NOT_SUPPORTED, () -> run(session, "DELETE FROM daily RETURNING n"));
   }
 
   @ParameterizedTest
@@ -219,7 +209,11 @@ class FinalBucketsTest extends AgingDatabase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"DELETE FROM reading WHERE v > 30", "ALTER TABLE reading SET TIERING ON (at) (HOT, DELETE AFTER INTERVAL '30' DAY)"})
+  @ValueSource(
+      strings = {
+        "DELETE FROM reading WHERE v > 30",
+        "ALTER TABLE reading SET TIERING ON (at) (HOT, DELETE AFTER INTERVAL '30' DAY)"
+      })
   void aRefreshDoesNotRecomputeBucketsWhoseRowsAreGone(String loss) {
     createReadings(false);
     run(session, LOAD);
@@ -234,8 +228,13 @@ class FinalBucketsTest extends AgingDatabase {
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
-      value = {"INT; MAX(v); false", "BIGINT; SUM(v) + COUNT(v); true", "TEXT; COUNT(DISTINCT v); false"})
-  void aNewColumnIsNullInFinalBucketsUntilTheyAreRecomputed(String type, String value, boolean sharded) {
+      value = {
+        "INT; MAX(v); false",
+        "BIGINT; SUM(v) + COUNT(v); true",
+        "TEXT; COUNT(DISTINCT v); false"
+      })
+  void aNewColumnIsNullInFinalBucketsUntilTheyAreRecomputed(
+      String type, String value, boolean sharded) {
     createReadings(sharded);
     run(session, LOAD);
     run(session, FINAL + BY_DEVICE);
@@ -246,7 +245,8 @@ class FinalBucketsTest extends AgingDatabase {
     run(session, add.formatted("extra", type, value));
     reopen();
     assertEquals(7, number("SELECT COUNT(extra) FROM daily"));
-    assertSame(BY_DEVICE + " ORDER BY 1, 2", "SELECT day, device, n, mean FROM daily ORDER BY 1, 2");
+    assertSame(
+        BY_DEVICE + " ORDER BY 1, 2", "SELECT day, device, n, mean FROM daily ORDER BY 1, 2");
     assertRefused(LATE);
     run(session, "INSERT INTO reading VALUES (now() - INTERVAL '1' DAY, 4)");
     run(session, REFRESH + " WHERE TRUE");
@@ -254,7 +254,9 @@ class FinalBucketsTest extends AgingDatabase {
     assertEquals(102, number("SELECT SUM(n) FROM monthly"));
     assertState(SqlState.DUPLICATE_COLUMN, () -> run(session, add.formatted("n", type, value)));
     assertState(SqlState.GROUPING_ERROR, () -> run(session, add.formatted("x", "INT", "v")));
-    assertState(SqlState.FEATURE_NOT_SUPPORTED, () -> run(session, add.formatted("x", "FLOAT8", "random()")));
+    assertState(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        () -> run(session, add.formatted("x", "FLOAT8", "random()")));
   }
 
   /** Readings for a week, minutes for a month, hours for a quarter, and days for ever. */
@@ -265,7 +267,8 @@ class FinalBucketsTest extends AgingDatabase {
       run(
           session,
           "CREATE MATERIALIZED VIEW by_%s REFRESH CONTINUOUS AS SELECT TIME_BUCKET('1 %1$s', at) AS at, SUM(v) AS v, %s GROUP BY 1"
-              .formatted(unit, (unit.equals("minute") ? "MAX(v)" : "MAX(most)") + " AS most, " + below));
+              .formatted(
+                  unit, (unit.equals("minute") ? "MAX(v)" : "MAX(most)") + " AS most, " + below));
       below = "SUM(n) AS n FROM by_" + unit;
     }
     run(
@@ -304,7 +307,9 @@ class FinalBucketsTest extends AgingDatabase {
     assertEquals(0, number("SELECT COUNT(*) FROM reading WHERE at < now() - INTERVAL '8' DAY"));
     assertEquals(0, number("SELECT COUNT(*) FROM by_minute WHERE at < now() - INTERVAL '32' DAY"));
     assertEquals(0, number("SELECT COUNT(*) FROM by_hour WHERE at < now() - INTERVAL '92' DAY"));
-    assertTrue(number("SELECT COUNT(*) FROM sys.segments WHERE table_name = 'by_hour' AND tier = 'COLD'") > 0);
+    assertTrue(
+        number("SELECT COUNT(*) FROM sys.segments WHERE table_name = 'by_hour' AND tier = 'COLD'")
+            > 0);
     long second = Collections.max(sizes.subList(13, 26));
     assertTrue(Collections.max(sizes.subList(39, 52)) < 1.2 * second, sizes::toString);
   }
@@ -318,12 +323,15 @@ class FinalBucketsTest extends AgingDatabase {
     run(session, "INSERT INTO sent" + rows);
   }
 
-  /** The size of all files, except for the log and those of the rows that the test compares with. */
+  /**
+   * The size of all files, except for the log and those of the rows that the test compares with.
+   */
   private long tableBytes() throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files
           .filter(Files::isRegularFile)
-          .filter(file -> !folder.relativize(file).toString().matches("(.*/)?(wal|main.sent-\\d+)/.*"))
+          .filter(
+              file -> !folder.relativize(file).toString().matches("(.*/)?(wal|main.sent-\\d+)/.*"))
           .mapToLong(file -> file.toFile().length())
           .sum();
     }
@@ -339,7 +347,10 @@ class FinalBucketsTest extends AgingDatabase {
   private void assertLevel(String unit, String kept) {
     String recent = " WHERE at > now() - INTERVAL '" + kept + "' ORDER BY 1";
     assertSame(
-        "SELECT * FROM (SELECT DATE_TRUNC('" + unit + "', at, 'UTC') AS at, SUM(v)::int, MAX(v), COUNT(*)::int FROM sent GROUP BY 1)" + recent,
+        "SELECT * FROM (SELECT DATE_TRUNC('"
+            + unit
+            + "', at, 'UTC') AS at, SUM(v)::int, MAX(v), COUNT(*)::int FROM sent GROUP BY 1)"
+            + recent,
         "SELECT at, v::int, most, n::int FROM by_" + unit + recent);
   }
 }

@@ -1,16 +1,16 @@
 package io.phenixdb.parser.ddl;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.calcite.sql.SqlNode;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code REFRESH MATERIALIZED VIEW [CONCURRENTLY] name [WITH NO DATA | WHERE condition]}. Readers never wait, so the
- * word CONCURRENTLY changes nothing.
+ * {@code REFRESH MATERIALIZED VIEW [CONCURRENTLY] name [WITH NO DATA | WHERE condition]}. Readers
+ * never wait, so the word CONCURRENTLY changes nothing.
  */
 public final class RefreshMaterializedView extends Statement {
 
@@ -28,7 +28,8 @@ public final class RefreshMaterializedView extends Statement {
    *
    * @param withData false when the view is to be emptied
    */
-  public RefreshMaterializedView(SqlParserPos position, SqlIdentifier name, boolean withData, @Nullable SqlNode condition) {
+  public RefreshMaterializedView(
+      SqlParserPos position, SqlIdentifier name, boolean withData, @Nullable SqlNode condition) {
     super(position, "REFRESH MATERIALIZED VIEW");
     this.name = name;
     this.withData = withData;

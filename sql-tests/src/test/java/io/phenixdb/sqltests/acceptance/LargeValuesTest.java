@@ -41,7 +41,8 @@ class LargeValuesTest {
       long stored = folderBytes();
       long allocated = threads.getCurrentThreadAllocatedBytes();
       for (int i = 0; i < 10_000; i++) {
-        statement.execute("UPDATE page SET hits = hits + 1 WHERE id " + (i % 100 == 0 ? "> 0" : "= 1"));
+        statement.execute(
+            "UPDATE page SET hits = hits + 1 WHERE id " + (i % 100 == 0 ? "> 0" : "= 1"));
       }
       long bytesPerUpdate = (threads.getCurrentThreadAllocatedBytes() - allocated) / 10_000;
       assertTrue(bytesPerUpdate < 100_000, bytesPerUpdate + " bytes allocated for each update");

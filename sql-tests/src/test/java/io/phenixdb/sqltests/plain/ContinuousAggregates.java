@@ -1,10 +1,10 @@
 package io.phenixdb.sqltests.plain;
 
-import java.util.function.Supplier;
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.sqltests.plain.Constant.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -128,13 +128,22 @@ final class ContinuousAggregates {
       }
     }
     Cut cut = cut("b");
-    String rest = " AS b, sum(n) AS n" + (isFinal ? "" : ", max(n) AS most") + " FROM " + draw.of(views) + " GROUP BY 1";
+    String rest =
+        " AS b, sum(n) AS n"
+            + (isFinal ? "" : ", max(n) AS most")
+            + " FROM "
+            + draw.of(views)
+            + " GROUP BY 1";
     create(cut.own() + rest, cut.plain() + rest);
   }
 
   private String definition(String name, String select) {
     return "CREATE MATERIALIZED VIEW %s REFRESH CONTINUOUS%s%s AS SELECT %s"
-        .formatted(name, draw.chance(80) ? " EVERY INTERVAL '1' DAY" : "", isFinal ? " FINAL AFTER INTERVAL '1' DAY" : "", select);
+        .formatted(
+            name,
+            draw.chance(80) ? " EVERY INTERVAL '1' DAY" : "",
+            isFinal ? " FINAL AFTER INTERVAL '1' DAY" : "",
+            select);
   }
 
   private void create(String own, String plain) {

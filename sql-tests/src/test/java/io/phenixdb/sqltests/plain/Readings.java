@@ -72,7 +72,8 @@ final class Readings {
 
   /** One whose partial results can be merged. */
   Aggregate additiveAggregate() {
-    return draw.of(AGGREGATES.stream().filter(each -> !each.own().matches(".*(DISTINCT|WITHIN).*")).toList());
+    return draw.of(
+        AGGREGATES.stream().filter(each -> !each.own().matches(".*(DISTINCT|WITHIN).*")).toList());
   }
 
   /** A statement that adds a few rows. */

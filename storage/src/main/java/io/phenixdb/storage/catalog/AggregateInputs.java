@@ -11,8 +11,8 @@ public final class AggregateInputs {
   private AggregateInputs() {}
 
   /**
-   * The columns that a view needs of a row which arrives in a final bucket. They belong to the table
-   * whose time makes the buckets. The list is empty if the view cannot take such rows.
+   * The columns that a view needs of a row which arrives in a final bucket. They belong to the
+   * table whose time makes the buckets. The list is empty if the view cannot take such rows.
    */
   public static List<ColumnDefinition> lateColumns(TableDefinition view, Catalog catalog) {
     ContinuousAggregate continuous = requireNonNull(view.continuous());

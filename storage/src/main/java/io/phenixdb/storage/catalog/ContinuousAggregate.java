@@ -80,19 +80,40 @@ public record ContinuousAggregate(
   /** The definition with another way to take late rows. */
   public ContinuousAggregate withMerging(@Nullable Merging other) {
     return new ContinuousAggregate(
-        staleTableId, bucketColumnId, sources, additive, everyMicros, finalAfter, keepsFinalBuckets, other);
+        staleTableId,
+        bucketColumnId,
+        sources,
+        additive,
+        everyMicros,
+        finalAfter,
+        keepsFinalBuckets,
+        other);
   }
 
   /** The definition with other sources. */
   public ContinuousAggregate withSources(List<Source> other) {
     return new ContinuousAggregate(
-        staleTableId, bucketColumnId, other, additive, everyMicros, finalAfter, keepsFinalBuckets, merging);
+        staleTableId,
+        bucketColumnId,
+        other,
+        additive,
+        everyMicros,
+        finalAfter,
+        keepsFinalBuckets,
+        merging);
   }
 
   /** The definition with other parts. */
   public ContinuousAggregate withAdditive(List<AdditiveColumn> other) {
     return new ContinuousAggregate(
-        staleTableId, bucketColumnId, sources, other, everyMicros, finalAfter, keepsFinalBuckets, merging);
+        staleTableId,
+        bucketColumnId,
+        sources,
+        other,
+        everyMicros,
+        finalAfter,
+        keepsFinalBuckets,
+        merging);
   }
 
   ContinuousAggregate keepingFinalBuckets() {

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.log.effects.CommitTimestamp;
-import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -25,8 +23,10 @@ import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.Staleness;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.log.effects.RowMove;
 import io.phenixdb.storage.table.RowIdList;
+import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.time.Clock;
@@ -129,7 +129,13 @@ final class AgeRules {
       long latest =
           Math.min(latestExpired(table, owner != null), latestNotNeeded(table, transaction));
       RowIdList expired = new RowIdList();
-      long newest = scan(table, transaction, EnumSet.allOf(Tier.class), latest, unlessRecent(table, expired::add));
+      long newest =
+          scan(
+              table,
+              transaction,
+              EnumSet.allOf(Tier.class),
+              latest,
+              unlessRecent(table, expired::add));
       long[] rowIds =
           onlyUnreferenced ? transaction.unreferenced(table, expired.toArray()) : expired.toArray();
       boolean recorded = owner != null && recordGap(owner, newest, latest, transaction);

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
@@ -35,8 +35,9 @@ final class RemovedRows {
   private RemovedRows() {}
 
   /**
-   * Whether the changes that a recovered commit made to a table are known. Compaction must have left
-   * the removed rows, and the commit must not share values, as it may while there is no change feed.
+   * Whether the changes that a recovered commit made to a table are known. Compaction must have
+   * left the removed rows, and the commit must not share values, as it may while there is no change
+   * feed.
    */
   static boolean areKnown(DatabaseState state, TableEffects effects) {
     if (effects.inserted().stream().anyMatch(rows -> OriginColumns.areAmong(rows.columnIds()))) {

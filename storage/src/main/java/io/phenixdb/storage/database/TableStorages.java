@@ -159,8 +159,7 @@ final class TableStorages {
             RowIdSet found = new RowIdSet();
             segments().stream()
                 .filter(segment -> segmentIds.contains(segment.id()))
-                .flatMapToLong(
-                    segment -> Arrays.stream(store.standingRowIds(segment)))
+                .flatMapToLong(segment -> Arrays.stream(store.standingRowIds(segment)))
                 .forEach(found::add);
             return found;
           });

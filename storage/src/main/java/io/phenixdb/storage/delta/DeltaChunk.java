@@ -1,8 +1,7 @@
 package io.phenixdb.storage.delta;
 
-import io.phenixdb.storage.column.batch.LongColumn;
-import java.util.stream.IntStream;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -12,6 +11,7 @@ import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

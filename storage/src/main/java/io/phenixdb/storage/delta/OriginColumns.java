@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 
 /**
  * The ids of origin columns. A row version that shares a large value with an earlier version stores
- * the id of that version in a BIGINT column, in place of the value. This origin is NULL in rows that
- * store their own value. Write sets, the log and delta chunks have such columns; segments do not.
+ * the id of that version in a BIGINT column, in place of the value. This origin is NULL in rows
+ * that store their own value. Write sets, the log and delta chunks have such columns; segments do
+ * not.
  */
 public final class OriginColumns {
   private static final int FLAG = 1 << 30;

@@ -1,6 +1,5 @@
 package io.phenixdb.storage.delta;
 
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
@@ -13,7 +12,6 @@ import io.phenixdb.storage.column.codec.EncodedVectors;
 import io.phenixdb.storage.column.type.DataType;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * The columns of some rows in a mapped file, one after the other, as {@link ColumnCodec} writes

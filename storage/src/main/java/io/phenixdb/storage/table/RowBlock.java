@@ -1,8 +1,8 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import io.phenixdb.storage.table.heat.BlockHeat;

@@ -56,8 +56,7 @@ public final class SharedValues {
   }
 
   /** A column of the first rows of a block. It is NULL in rows that were dropped meanwhile. */
-  public ColumnVector column(
-      RowBlock block, int columnId, DataType type, int rows) {
+  public ColumnVector column(RowBlock block, int columnId, DataType type, int rows) {
     ValueHolders holders = new ValueHolders(store, columnId);
     List<Place> places = new ArrayList<>(rows);
     int[] positions = new int[rows];
@@ -105,7 +104,9 @@ public final class SharedValues {
       }
       return holders.find(block, row) instanceof Place(RowBlock holder, int offset)
               && holder.has(columnId)
-          ? ofBlocks.computeIfAbsent(holder, _ -> holder.valueSizes(columnId, type)).applyAsInt(offset)
+          ? ofBlocks
+              .computeIfAbsent(holder, _ -> holder.valueSizes(columnId, type))
+              .applyAsInt(offset)
           : 0;
     };
   }
@@ -171,6 +172,8 @@ public final class SharedValues {
   }
 
   private static void add(LongColumn ids, RowIdSet all) {
-    IntStream.range(0, ids.size()).filter(row -> !ids.isNull(row)).forEach(row -> all.add(ids.get(row)));
+    IntStream.range(0, ids.size())
+        .filter(row -> !ids.isNull(row))
+        .forEach(row -> all.add(ids.get(row)));
   }
 }

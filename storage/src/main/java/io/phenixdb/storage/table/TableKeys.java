@@ -1,6 +1,5 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyIndex;

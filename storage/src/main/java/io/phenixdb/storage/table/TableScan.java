@@ -411,8 +411,8 @@ public final class TableScan implements BatchCursor {
   }
 
   /**
-   * Reads some rows of a block. If an earlier release or a process with a larger heap wrote it, they
-   * may take several batches.
+   * Reads some rows of a block. If an earlier release or a process with a larger heap wrote it,
+   * they may take several batches.
    */
   private Iterator<Batch> inBatches(ScanUnit unit, int[] positions) {
     RowBlock[] blocks = new RowBlock[positions.length];

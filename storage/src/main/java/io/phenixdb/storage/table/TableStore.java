@@ -1,6 +1,5 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.column.batch.Batch;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.delta.ChunkFiles;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -664,7 +664,7 @@ public final class TableStore {
       long[] rowIds = segment.rowIds(block);
       for (int row = 0; row < segment.blockRows(block); row++) {
         if (isKept(rowIds[row], segment.ends().end(block, row), oldest)
-|| origins.accepts(rowIds[row])) {
+            || origins.accepts(rowIds[row])) {
           ids.add(rowIds[row]);
         }
       }

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.table.IndexColumns;

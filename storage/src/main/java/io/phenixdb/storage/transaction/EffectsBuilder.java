@@ -1,10 +1,9 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.batch.RowSizes;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.log.effects.CommitEffects;
@@ -138,7 +137,8 @@ final class EffectsBuilder {
     for (int row = 0; row < count; row++) {
       rowIds[row] = first + row;
     }
-    return new InsertedRows(rowIds, standing.columnIds(), Batch.of(count, standing.columns()), true);
+    return new InsertedRows(
+        rowIds, standing.columnIds(), Batch.of(count, standing.columns()), true);
   }
 
   long rowsInserted() {

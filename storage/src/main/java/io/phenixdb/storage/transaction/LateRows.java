@@ -1,10 +1,7 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.catalog.StaleTable;
-import java.util.Objects;
-import java.util.IdentityHashMap;
-import java.util.Map;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Follower;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
@@ -21,7 +18,10 @@ import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +117,10 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
         "a row of %s with the time %s belongs to a final bucket of the continuous aggregate %s, which %s"
             .formatted(
-                table.name(), KeyText.of(new ColumnVector[] {times}, row), follower.view(), reason));
+                table.name(),
+                KeyText.of(new ColumnVector[] {times}, row),
+                follower.view(),
+                reason));
   }
 
   /** At most half of the age at which buckets become final. */

@@ -2,13 +2,13 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.Objects;
-import java.util.List;
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.RowSizes;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.table.SharedValues;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

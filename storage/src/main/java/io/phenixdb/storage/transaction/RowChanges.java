@@ -1,6 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import java.util.Map;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -15,6 +14,7 @@ import io.phenixdb.storage.table.TableStore;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,8 @@ final class RowChanges {
     Map<StaleTable.Follower, int[]> late = findLate(table, rows, null);
     long[] rowIds = append(table, rows, null, false, null);
     late.forEach((follower, positions) ->
-        new StaleSpans(transaction).late(table, follower, rows.select(positions, positions.length)));
+        new StaleSpans(transaction)
+            .late(table, follower, rows.select(positions, positions.length)));
     return rowIds;
   }
 
@@ -239,8 +240,13 @@ final class RowChanges {
     }
     end(table, rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
     try {
-      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted,
- system.sharesValues() && !redefined ? rowIds : null);
+      long[] added =
+          append(
+              table,
+              replaced == null ? rows : replaced.rows(),
+              changed,
+              ofCommitted,
+              system.sharesValues() && !redefined ? rowIds : null);
       if (versions != null && replaced != null) {
         versions.keep(replaced.ended());
       }

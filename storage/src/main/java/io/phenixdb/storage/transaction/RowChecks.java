@@ -1,6 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.table.DeferredValues;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -8,7 +7,6 @@ import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
-import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
@@ -16,6 +14,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.NotNullCheck;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.DeferredValues;
 import org.jspecify.annotations.Nullable;
 
 /** Checks of rows on their own: columns, NULLs, lengths, vectors, size. Stateless. */

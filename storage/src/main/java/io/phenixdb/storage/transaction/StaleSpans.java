@@ -1,14 +1,14 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Follower;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.ScanStatistics;
@@ -87,7 +87,8 @@ final class StaleSpans {
   /** Rows have been inserted into final buckets of a view, which gets a copy of them. */
   void late(TableDefinition table, Follower follower, Batch rows) {
     int[] ids = follower.lateColumnIds().stream().mapToInt(Integer::intValue).toArray();
-    ColumnVector[] columns = rows.project(Arrays.stream(ids).map(table::ordinalOf).toArray()).columns();
+    ColumnVector[] columns =
+        rows.project(Arrays.stream(ids).map(table::ordinalOf).toArray()).columns();
     LongColumn times = (LongColumn) rows.column(table.ordinalOf(follower.source().timeColumnId()));
     List<@Nullable Long[]> spans = spans(Kind.LATE, times, follower.source());
     spans.getFirst()[StaleTable.LATE_ROWS] = (long) rows.size();

@@ -1,20 +1,17 @@
 package io.phenixdb.storage.transaction;
 
-import java.util.Arrays;
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
-import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.ChunkFiles;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.key.KeyEncoder;
@@ -27,10 +24,9 @@ import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntConsumer;
-import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -543,8 +539,7 @@ final class TableWriteSet {
     DeltaChunk chunk = chunk(chunkNumber * DeltaChunk.ROWS);
     int[] ids =
         OriginColumns.stored(
-            table,
-            id -> chunk.stores(id) || !(OriginColumns.isOrigin(id) || chunk.shares(id)));
+            table, id -> chunk.stores(id) || !(OriginColumns.isOrigin(id) || chunk.shares(id)));
     ColumnVector[] columns = new ColumnVector[ids.length];
     Arrays.setAll(
         columns, i -> chunk.column(ids[i], OriginColumns.type(table, ids[i]), chunk.count()));

@@ -45,7 +45,10 @@ final class UncommittedKeys implements IndexedRows {
    * @param files where keys go that take more than {@code maxBytes}, or null
    */
   UncommittedKeys(
-      List<? extends RowBlock> chunks, IndexColumns columns, @Nullable ScratchFiles files, long maxBytes) {
+      List<? extends RowBlock> chunks,
+      IndexColumns columns,
+      @Nullable ScratchFiles files,
+      long maxBytes) {
     this.chunks = chunks;
     this.columns = columns;
     this.files = files;

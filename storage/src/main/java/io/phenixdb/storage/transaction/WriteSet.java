@@ -277,7 +277,8 @@ final class WriteSet {
   void append(long tableId, int[] columnIds, Batch rows) {
     TableWriteSet own = table(tableId);
     int from = own.ordinals();
-    long[] unused = own.append(new NewVersions(columnIds, TransactionReader.columns(rows), rows.size()));
+    long[] unused =
+        own.append(new NewVersions(columnIds, TransactionReader.columns(rows), rows.size()));
     inserted(own, from, null);
   }
 

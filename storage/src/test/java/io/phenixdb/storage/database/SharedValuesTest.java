@@ -1,6 +1,5 @@
 package io.phenixdb.storage.database;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +64,10 @@ class SharedValuesTest {
 
     List<Object> read() {
       return Arrays.asList(
-          id, hits, text(), embedding == 0 ? null : Collections.nCopies(DIMENSION, embedding + 0.1f));
+          id,
+          hits,
+          text(),
+          embedding == 0 ? null : Collections.nCopies(DIMENSION, embedding + 0.1f));
     }
 
     private String text() {
@@ -80,7 +83,8 @@ class SharedValuesTest {
   private void open(Path path, long budgetBytes) {
     engine =
         DatabaseFiles.open(
-            new StorageOptions(path, true, Durability.OFF, 10, 65_536, null, false, Clock.systemUTC())
+            new StorageOptions(
+                    path, true, Durability.OFF, 10, 65_536, null, false, Clock.systemUTC())
                 .with(new HotMemory(budgetBytes, Overflow.FREEZE)),
             new NoDerivedIndexes());
   }
@@ -134,9 +138,12 @@ class SharedValuesTest {
   }
 
   private static void hit(Transaction transaction, TreeMap<Long, Row> rows, long... ids) {
-    long[] rowIds = Arrays.stream(ids).map(id -> transaction.read(TABLE).lookupLong(0, id)).toArray();
+    long[] rowIds =
+        Arrays.stream(ids).map(id -> transaction.read(TABLE).lookupLong(0, id)).toArray();
     Object[][] values =
-        Arrays.stream(ids).mapToObj(id -> rows.compute(id, (_, row) -> row.hit()).values()).toArray(Object[][]::new);
+        Arrays.stream(ids)
+            .mapToObj(id -> rows.compute(id, (_, row) -> row.hit()).values())
+            .toArray(Object[][]::new);
     int position = transaction.position();
     transaction.update(TABLE, rowIds, Tables.rows(TABLE, values));
     transaction.completeStatement(position);

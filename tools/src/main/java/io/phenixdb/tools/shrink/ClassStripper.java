@@ -1,12 +1,12 @@
 package io.phenixdb.tools.shrink;
 
-import java.lang.classfile.attribute.SourceFileAttribute;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodBuilder;
 import java.lang.classfile.MethodElement;
+import java.lang.classfile.attribute.SourceFileAttribute;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

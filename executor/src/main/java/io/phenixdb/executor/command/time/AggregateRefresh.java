@@ -1,8 +1,5 @@
 package io.phenixdb.executor.command.time;
 
-import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Revision;
-import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -10,10 +7,13 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
+import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Revision;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
@@ -79,7 +79,8 @@ public final class AggregateRefresh {
     TableDefinition view = refresh.view();
     Transaction transaction = context.transaction();
     if (refresh.extent() == Extent.NO_DATA
-        && Staleness.of(transaction.read(staleTable(view, transaction.catalog()))).pendingLateRows() > 0) {
+        && Staleness.of(transaction.read(staleTable(view, transaction.catalog()))).pendingLateRows()
+            > 0) {
       var _ = refresh(refresh, Extent.STALE, context); // Nothing else could count those rows.
     }
     long written = refresh(refresh, refresh.extent(), context);

@@ -1,15 +1,15 @@
 package io.phenixdb.executor.function.datetime;
 
-import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.codec.LateValues;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.builtin.SpanFunction;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.codec.LateValues;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.TimeSpans;
 import java.util.ArrayList;
 import java.util.Arrays;

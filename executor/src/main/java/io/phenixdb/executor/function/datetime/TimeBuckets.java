@@ -1,13 +1,13 @@
 package io.phenixdb.executor.function.datetime;
 
-import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The input of an UPDATE that does not read the large values which it keeps. A constraint or an
- * error message that needs one reads it on demand, so the rows must be used at once and not be kept.
- * Thread-safe.
+ * error message that needs one reads it on demand, so the rows must be used at once and not be
+ * kept. Thread-safe.
  */
 public final class DeferringInput {
   private final TableDefinition table;
@@ -68,8 +68,10 @@ public final class DeferringInput {
     public @Nullable Batch next() {
       if (parts.isEmpty() && input.next() instanceof Batch batch) {
         int from = 0;
-        for (long[] ids : reader.batches(ids(batch), batch.size(), ordinals, new ScanStatistics())) {
-          parts.add(ids.length == batch.size() ? batch : LimitOperator.range(batch, from, ids.length));
+        for (long[] ids :
+            reader.batches(ids(batch), batch.size(), ordinals, new ScanStatistics())) {
+          parts.add(
+              ids.length == batch.size() ? batch : LimitOperator.range(batch, from, ids.length));
           from += ids.length;
         }
       }

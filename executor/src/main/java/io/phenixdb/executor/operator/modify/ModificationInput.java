@@ -1,8 +1,8 @@
 package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -31,7 +31,10 @@ public final class KeyLookupOperator implements Operator {
    * @param columns the ordinals or pseudo-columns to read; not to be changed
    */
   public KeyLookupOperator(
-      PhysicalPlan.KeyLookup plan, int[] columns, List<Evaluator> keyValues, @Nullable Evaluator filter) {
+      PhysicalPlan.KeyLookup plan,
+      int[] columns,
+      List<Evaluator> keyValues,
+      @Nullable Evaluator filter) {
     this.plan = plan;
     this.keyValues = keyValues.toArray(Evaluator[]::new);
     this.filter = filter;

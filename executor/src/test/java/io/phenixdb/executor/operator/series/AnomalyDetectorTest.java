@@ -1,7 +1,5 @@
 package io.phenixdb.executor.operator.series;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.phenixdb.executor.value.codec.DateTimes.MICROS_PER_DAY;
 import static io.phenixdb.executor.value.codec.DateTimes.MICROS_PER_HOUR;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -16,6 +14,8 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AnomalyDetectorTest {
   private static final List<Long> SEASONS = List.of(MICROS_PER_DAY, 7 * MICROS_PER_DAY);
@@ -91,7 +91,9 @@ class AnomalyDetectorTest {
   @Test
   void wildValuesAreForgottenInTheEnd() {
     double[] values =
-        hourly(40_000, row -> row == 100 || row == 900 ? 1e9 : row == 9999 || row == 39_999 ? 5 : row % 2);
+        hourly(
+            40_000,
+            row -> row == 100 || row == 900 ? 1e9 : row == 9999 || row == 39_999 ? 5 : row % 2);
     assertEquals(List.of(100, 900, 39_999), alarms(values, List.of()));
   }
 

@@ -1,20 +1,17 @@
 package io.phenixdb.planner.binder.continuous;
 
-import static io.phenixdb.planner.syntax.Trees.isNotNull;
-import static io.phenixdb.planner.syntax.Trees.text;
-import static io.phenixdb.planner.syntax.Trees.cast;
-import static io.phenixdb.planner.syntax.Trees.truth;
-import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.AggregateInputs;
-import java.util.ArrayList;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.isNotNull;
 import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.not;
 import static io.phenixdb.planner.syntax.Trees.nullOf;
 import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.truth;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -25,13 +22,16 @@ import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.tiering.TierAge;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.AggregateInputs;
 import io.phenixdb.storage.catalog.AggregateRetention;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -52,8 +52,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Where the view is additive, that holds for the buckets whose rows have changed. Those that
- * have only got more rows are merged from their stored rows and the query over the new rows.
- * Final buckets are merged in the same way with the query over the copies of late rows.
+ * have only got more rows are merged from their stored rows and the query over the new rows. Final
+ * buckets are merged in the same way with the query over the copies of late rows.
  */
 public final class AggregateQueries {
   /** The schema of the {@link Part}s. */
@@ -182,7 +182,10 @@ public final class AggregateQueries {
   }
 
   private List<String> partTexts() {
-    return continuous.additive().stream().map(AdditiveColumn::part).filter(Objects::nonNull).toList();
+    return continuous.additive().stream()
+        .map(AdditiveColumn::part)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private List<SqlNode> parts() {
@@ -228,7 +231,7 @@ public final class AggregateQueries {
         StatementTree.of(staleRows),
         StatementTree.of(insert),
         StatementTree.of(select(lastRowId(), finalBefore()).build()),
- null);
+        null);
   }
 
   private SqlNode lastRowId() {

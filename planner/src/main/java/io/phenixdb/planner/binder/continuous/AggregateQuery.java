@@ -1,13 +1,12 @@
 package io.phenixdb.planner.binder.continuous;
 
-import static io.phenixdb.planner.syntax.Trees.truth;
-import java.util.stream.Stream;
 import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.cast;
 import static io.phenixdb.planner.syntax.Trees.list;
 import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.truth;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.CopyingShuttle;
@@ -35,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -213,9 +213,7 @@ public final class AggregateQuery {
   /** The ordinals of the keys if each row is one group of its input's rows; else none. */
   List<Integer> additiveKeys() {
     List<Integer> keys = keyOrdinals();
-    return keys.contains(bucketOrdinal) && !lineage.changesGroups()
-        ? keys
-        : List.of();
+    return keys.contains(bucketOrdinal) && !lineage.changesGroups() ? keys : List.of();
   }
 
   /**
@@ -289,7 +287,8 @@ public final class AggregateQuery {
               shown.stream().map(i -> timed.table().columns().get(i).name()).toList());
     }
     SqlSelect other =
-        (SqlSelect) Calls.withNames(where(truth(true), columns, groupOrdinals), this::withoutSchema);
+        (SqlSelect)
+            Calls.withNames(where(truth(true), columns, groupOrdinals), this::withoutSchema);
     other.setFrom(replaced(Objects.requireNonNull(other.getFrom()), inputs.indexOf(timed), rows));
     return other;
   }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.binder.continuous;
 
-import io.phenixdb.planner.logical.table.HiddenColumns;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.apply;
@@ -15,6 +14,7 @@ import static io.phenixdb.planner.syntax.Trees.when;
 
 import io.phenixdb.planner.binder.continuous.AggregateQueries.Part;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.tiering.TierAge;
 import io.phenixdb.planner.syntax.Calls;
@@ -29,8 +29,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
- * The queries of a statement that deletes or recomputes the rows of a continuous aggregate that meet
- * a condition. They run after a refresh, when all rows are stored. Confined to one thread.
+ * The queries of a statement that deletes or recomputes the rows of a continuous aggregate that
+ * meet a condition. They run after a refresh, when all rows are stored. Confined to one thread.
  */
 public final class FinalRows {
   private final TableDefinition view;
@@ -55,7 +55,9 @@ public final class FinalRows {
   public void requireKeysOnly() {
     for (SqlIdentifier name : Calls.outsideQueries(condition, SqlIdentifier.class)) {
       int ordinal = view.columnOrdinal(name.names.getLast());
-      if (ordinal >= 0 && ordinal != query.bucketOrdinal() && !query.keyOrdinals().contains(ordinal)) {
+      if (ordinal >= 0
+          && ordinal != query.bucketOrdinal()
+          && !query.keyOrdinals().contains(ordinal)) {
         throw StatementErrors.unsupported(
             name,
             "the condition of a refresh cannot read " + name + ", which the refresh may change",

@@ -77,7 +77,9 @@ public final class Functions {
   /** A bound call; 42883 if no function of its name takes its arguments. */
   public RexNode call(Call given) {
     requireScalarNames(given);
-    Call call = PostgresTexts.written(coercion, new Call(given.name(), coercion.declared(given.arguments()), given.place()));
+    Call call =
+        PostgresTexts.written(
+            coercion, new Call(given.name(), coercion.declared(given.arguments()), given.place()));
     if (new CaselessForms(this, call).bind() instanceof RexNode caseless) {
       return caseless;
     }

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.catalog.builtin;
 
-import static io.phenixdb.storage.column.type.DataType.VARBINARY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.ANY_ARRAY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BIGINT;
 import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.VARBINARY;
 import static io.phenixdb.storage.column.type.DataType.array;
 
 /**
@@ -18,9 +18,9 @@ public enum SpanFunction implements ScalarFunction {
   /**
    * Arguments: the kinds, first and last buckets of the rows of a {@link
    * io.phenixdb.storage.catalog.StaleTable}; the time before which buckets are final; the ordinal
-   * of the kind that is asked for, where LATE includes ADDED and EVERYTHING stands for all; by
-   * how much each span begins earlier, and ends later. Times that are CHANGED are not ADDED, and
-   * final ones are only LATE.
+   * of the kind that is asked for, where LATE includes ADDED and EVERYTHING stands for all; by how
+   * much each span begins earlier, and ends later. Times that are CHANGED are not ADDED, and final
+   * ones are only LATE.
    */
   STALE_SPANS(
       takes(ANY_ARRAY, ANY_ARRAY, ANY_ARRAY, ANY, INTEGER, BIGINT, BIGINT)

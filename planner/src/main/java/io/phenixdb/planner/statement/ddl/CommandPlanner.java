@@ -1,7 +1,5 @@
 package io.phenixdb.planner.statement.ddl;
 
-import io.phenixdb.parser.dml.DeleteStatement;
-import io.phenixdb.planner.statement.ddl.schema.AggregateRevisions;
 import io.phenixdb.parser.access.AlterDefaultPrivileges;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.AlterRoleSetting;
@@ -38,6 +36,7 @@ import io.phenixdb.parser.ddl.alter.AlterAttributes;
 import io.phenixdb.parser.ddl.alter.AlterDomain;
 import io.phenixdb.parser.ddl.alter.AlterTable;
 import io.phenixdb.parser.dml.CopyStatement;
+import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.foreign.AlterServer;
 import io.phenixdb.parser.foreign.CreateForeignTable;
 import io.phenixdb.parser.foreign.CreateServer;
@@ -133,6 +132,7 @@ import io.phenixdb.planner.statement.ddl.routine.CallPlanner;
 import io.phenixdb.planner.statement.ddl.routine.FunctionPlanner;
 import io.phenixdb.planner.statement.ddl.routine.TimescaleCalls;
 import io.phenixdb.planner.statement.ddl.routine.TriggerPlanner;
+import io.phenixdb.planner.statement.ddl.schema.AggregateRevisions;
 import io.phenixdb.planner.statement.ddl.schema.CollationPlanner;
 import io.phenixdb.planner.statement.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.statement.ddl.schema.DropPlanner;

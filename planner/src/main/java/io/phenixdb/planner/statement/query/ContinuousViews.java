@@ -1,13 +1,12 @@
 package io.phenixdb.planner.statement.query;
 
-import org.apache.calcite.rex.RexNode;
-import io.phenixdb.planner.logical.convention.Plans;
-import io.phenixdb.storage.catalog.AggregateInputs;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.ReadGuard;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.storage.catalog.AggregateInputs;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +80,11 @@ final class ContinuousViews {
       case FRESH, WHOLE -> {
         guard.read(view);
         yield relations.typed(
-            rows(view, part == AggregateQueries.Part.FRESH ? AggregateQueries::fresh : AggregateQueries::whole),
+            rows(
+                view,
+                part == AggregateQueries.Part.FRESH
+                    ? AggregateQueries::fresh
+                    : AggregateQueries::whole),
             view.columns());
       }
       case LATE -> late(view);
@@ -89,10 +93,12 @@ final class ContinuousViews {
 
   private static BoundQuery withoutLateRows(BoundQuery stale) {
     RelNode rows = stale.rel();
-    List<RexNode> all = List.copyOf(rows.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
+    List<RexNode> all =
+        List.copyOf(rows.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
     int count = StaleTable.LATE_ROWS;
     return new BoundQuery(
-        Plans.project(rows, all.subList(0, count), rows.getRowType().getFieldNames().subList(0, count)),
+        Plans.project(
+            rows, all.subList(0, count), rows.getRowType().getFieldNames().subList(0, count)),
         stale.columns().subList(0, count));
   }
 

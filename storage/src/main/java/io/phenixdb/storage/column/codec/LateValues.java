@@ -6,8 +6,8 @@ import io.phenixdb.storage.column.type.DataType;
 
 /**
  * Some columns of rows as one byte string, in which late rows wait for the refresh of a continuous
- * aggregate. It has the {@code varint} number of rows, and then the {@code varint} id and the {@link
- * ColumnCodec} form of each column. Stateless.
+ * aggregate. It has the {@code varint} number of rows, and then the {@code varint} id and the
+ * {@link ColumnCodec} form of each column. Stateless.
  */
 public final class LateValues {
   private LateValues() {}

@@ -1,6 +1,5 @@
 package io.phenixdb.storage.engine.read;
 
-import java.util.Objects;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param pendingLateRows how many late rows wait to be merged
  */
 public record Staleness(
-    long stateRowId, @Nullable Long[] state, long spans, @Nullable Long sinceMicros, long pendingLateRows) {
+    long stateRowId,
+    @Nullable Long[] state,
+    long spans,
+    @Nullable Long sinceMicros,
+    long pendingLateRows) {
 
   /** Reads all rows of such a table. */
   public static Staleness of(TableReader stale) {
@@ -85,7 +89,9 @@ public record Staleness(
 
   /** The numbers of one row by ordinal. */
   public static @Nullable Long[] row(TableReader stale, long rowId) {
-    int[] ordinals = IntStream.range(0, Math.min(StaleTable.LATE_VALUES, stale.table().columns().size())).toArray();
+    int[] ordinals =
+        IntStream.range(0, Math.min(StaleTable.LATE_VALUES, stale.table().columns().size()))
+            .toArray();
     Batch row = stale.fetch(new long[] {rowId}, 1, ordinals, new ScanStatistics());
     @Nullable Long[] values = new Long[StaleTable.LATE_VALUES];
     for (int i : ordinals) {

@@ -132,8 +132,8 @@ public interface TableReader {
   }
 
   /**
-   * As {@link #peek} for columns of byte strings that an update keeps. Large values may be read only
-   * when their bytes are first needed, which must be before the statement ends.
+   * As {@link #peek} for columns of byte strings that an update keeps. Large values may be read
+   * only when their bytes are first needed, which must be before the statement ends.
    */
   default Batch peekDeferred(long[] rowIds, int[] columns) {
     return peek(rowIds, rowIds.length, columns, new ScanStatistics());

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.log.effects;
 
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import java.util.Arrays;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The row versions that a commit adds to a table. They are in memory, or in a file that is read on
- * each access. They may have {@link OriginColumns} in place of large
- * values, which are then read from the table.
+ * each access. They may have {@link OriginColumns} in place of large values, which are then read
+ * from the table.
  */
 public final class InsertedRows {
   private final long firstRowId;

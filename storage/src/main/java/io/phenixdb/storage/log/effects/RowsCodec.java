@@ -1,6 +1,5 @@
 package io.phenixdb.storage.log.effects;
 
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -9,6 +8,7 @@ import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.codec.ColumnCodec;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import java.lang.foreign.MemorySegment;

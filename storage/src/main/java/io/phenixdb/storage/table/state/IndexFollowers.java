@@ -1,8 +1,5 @@
 package io.phenixdb.storage.table.state;
 
-import io.phenixdb.storage.table.ColumnSelection;
-import io.phenixdb.storage.table.LocatedRows;
-import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -13,6 +10,7 @@ import io.phenixdb.storage.catalog.VersionDifference;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.delta.OriginColumns;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
@@ -26,7 +24,9 @@ import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.schedule.PacedTasks;
 import io.phenixdb.storage.runtime.schedule.Pacer;
+import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.ColumnVectors;
+import io.phenixdb.storage.table.LocatedRows;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
-import io.phenixdb.planner.statement.ddl.schema.AggregateColumnPlanner;
 import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.ddl.SetLineage;
 import io.phenixdb.parser.ddl.TableConstraint;
@@ -38,6 +37,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.statement.ddl.replication.ReplicaIdentities;
+import io.phenixdb.planner.statement.ddl.schema.AggregateColumnPlanner;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;

@@ -1,13 +1,12 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
-import io.phenixdb.planner.syntax.stored.StoredSql;
-import io.phenixdb.parser.tree.CopyingShuttle;
-import io.phenixdb.planner.logical.lookup.CatalogNames;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.ddl.ColumnDefinition.Properties;
 import io.phenixdb.parser.ddl.alter.AddColumn;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -16,6 +15,7 @@ import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -68,7 +68,8 @@ public record AggregateColumnPlanner(DdlScope scope, TableDefinition view) {
   }
 
   private StoredQuery withItem(String name, SqlNode value) {
-    SqlSelect select = (SqlSelect) CopyingShuttle.copy(StoredSql.query(requireNonNull(view.query())));
+    SqlSelect select =
+        (SqlSelect) CopyingShuttle.copy(StoredSql.query(requireNonNull(view.query())));
     select.getSelectList().add(Trees.as(CopyingShuttle.copy(value), name));
     return StoredQuery.ofAggregate(select, scope);
   }

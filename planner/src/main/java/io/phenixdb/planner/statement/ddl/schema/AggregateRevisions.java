@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl.schema;
 
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
 import io.phenixdb.parser.dml.DeleteStatement;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.binder.continuous.FinalRows;
 import io.phenixdb.planner.plan.command.Command;
@@ -9,7 +10,6 @@ import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Revision;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.AggregateRetention;
@@ -69,7 +69,9 @@ public record AggregateRevisions(DdlScope scope) {
     var _ = scope.queries().columns(CopyingShuttle.copy(old));
     Revision revision =
         new Revision(
-            part(old), replacement == null ? null : part(replacement), scope.queries().parameters());
+            part(old),
+            replacement == null ? null : part(replacement),
+            scope.queries().parameters());
     return new AggregateQueries(view, scope.context(), scope.queries())
         .refresh(Command.RefreshContinuous.Extent.STALE)
         .with(revision);

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
-import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.statement.ddl.table;
 
-import io.phenixdb.storage.catalog.ContinuousAggregate.Merging;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.planner.binder.continuous.AdditiveColumns;
@@ -12,9 +10,11 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.AggregateRetention;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
+import io.phenixdb.storage.catalog.ContinuousAggregate.Merging;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -65,7 +65,7 @@ public final class ContinuousAggregatePlanner {
             every == null ? 0 : every.micros(),
             length(refresh.finalAfter),
             refresh.finalAfter == null && refresh.finalBefore != null,
- additive.isEmpty() || hasOlderNodes() ? null : merging(query));
+            additive.isEmpty() || hasOlderNodes() ? null : merging(query));
     draft.continuous = continuous;
     draft.unpopulated = false;
     for (ContinuousAggregate.Source read : continuous.sources()) {
