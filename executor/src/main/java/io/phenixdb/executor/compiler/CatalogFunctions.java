@@ -8,6 +8,7 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
@@ -16,7 +17,10 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches calls of catalog functions to their implementations. Stateless. */
@@ -24,19 +28,30 @@ final class CatalogFunctions {
 
   private CatalogFunctions() {}
 
-  /** The computation of a function. */
+  /**
+   * The computation of a function. Queries of the catalog repeat an object for each of its columns,
+   * so a stable function is called once for equal arguments in a batch.
+   */
   static RowFunction.Factory of(CatalogFunction function) {
     return args -> {
       CatalogCalls calls = args.context().catalogCalls();
-      @Nullable Object[] values = new Object[args.count()];
+      boolean stable = function.isSteadyFor(Stability.STATEMENT);
+      Map<List<@Nullable Object>, Optional<Object>> known = new HashMap<>();
       return (row, out) -> {
+        @Nullable Object[] values = new Object[args.count()];
         for (int i = 0; i < values.length; i++) {
           boolean texts =
               function == CatalogFunction.ACL_ENTRIES
                   || (function == CatalogFunction.OBJECT_OIDS && i == 1);
           values[i] = texts ? args.strings(i, row) : value(args, i, row);
         }
-        append(out, calls.call(function, values));
+        if (!stable) {
+          known.clear();
+        }
+        Optional<Object> result =
+            known.computeIfAbsent(
+                Arrays.asList(values), _ -> Optional.ofNullable(calls.call(function, values)));
+        append(out, result.orElse(null));
       };
     };
   }

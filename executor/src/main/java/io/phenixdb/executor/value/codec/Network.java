@@ -2,7 +2,6 @@ package io.phenixdb.executor.value.codec;
 
 import io.phenixdb.storage.column.type.ExtendedValues;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,8 +27,16 @@ public record Network(int width, BigInteger address, int prefix) {
   /** The stored form. */
   public byte[] encode() {
     int length = width / Byte.SIZE;
-    ByteBuffer key = ByteBuffer.allocate(2 * length + 2).put((byte) length);
-    return ExtendedValues.of(key.put(network().bytes()).put((byte) prefix).put(bytes()).array());
+    byte[] octets = bytes();
+    byte[] key = new byte[2 * length + 2];
+    key[0] = (byte) length;
+    for (int i = 0; i < length; i++) {
+      int networkBits = Math.clamp(prefix - (long) Byte.SIZE * i, 0, Byte.SIZE);
+      key[1 + i] = (byte) (octets[i] & (0xff00 >> networkBits));
+    }
+    key[length + 1] = (byte) prefix;
+    System.arraycopy(octets, 0, key, length + 2, length);
+    return ExtendedValues.of(key);
   }
 
   /** The address in network byte order. */
