@@ -87,6 +87,7 @@ final class PreparedQueries implements AutoCloseable {
             session,
             current,
             ObjectIdParameters.declared(text, declared),
+            name.isEmpty(),
             limits.get().statementMillis()));
     out.begin('1').end();
   }
@@ -186,6 +187,7 @@ final class PreparedQueries implements AutoCloseable {
         session,
         current,
         ObjectIdParameters.declared(text, new int[0]),
+        false,
         limits.get().statementMillis());
   }
 

@@ -57,18 +57,24 @@ final class PreparedText implements AutoCloseable {
    * Prepares the one statement of a text, or nothing for an empty one.
    *
    * @param declared OIDs that the client has declared, 0 for any
+   * @param unnamed whether the next such statement replaces it. Drivers send their plain statements
+   *     so, which then share plans as simple queries do.
    * @param timeoutMillis longest time for planning, 0 for the session's
    */
   static PreparedText of(
-      Session session, @Nullable StatementText text, int[] declared, long timeoutMillis) {
-
+      Session session,
+      @Nullable StatementText text,
+      int[] declared,
+      boolean unnamed,
+      long timeoutMillis) {
     if (text == null) {
       return new PreparedText(new StatementText("", List.of(), 0), null, new int[0]);
     }
+    boolean once = unnamed && text.parameterCount() == 0;
     PreparedStatement statement =
         session.prepare(
             text.sql(),
-            new Preparation(false, GeneratedKeys.NONE, types(text, declared), timeoutMillis));
+            new Preparation(once, GeneratedKeys.NONE, types(text, declared), timeoutMillis));
     int[] oids = new int[Math.max(declared.length, text.parameterCount())];
     for (int i = 0; i < oids.length; i++) {
       boolean known = i < declared.length && declared[i] != 0;
