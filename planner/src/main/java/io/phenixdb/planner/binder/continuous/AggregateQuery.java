@@ -138,6 +138,13 @@ public final class AggregateQuery {
         Objects.requireNonNull(view.query()), inside, planning.in(inside), i -> i == ordinal);
   }
 
+  /** A copy of the query with a further item at its end. */
+  public SqlNode withItem(SqlNode item) {
+    SqlSelect copy = (SqlSelect) CopyingShuttle.copy(select);
+    copy.getSelectList().add(item);
+    return copy;
+  }
+
   /** The error that a query is not what it has to be. */
   public static DatabaseException refused(String rule, String advice) {
     return new DatabaseException(

@@ -37,7 +37,6 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.statement.ddl.replication.ReplicaIdentities;
-import io.phenixdb.planner.statement.ddl.schema.AggregateColumnPlanner;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;

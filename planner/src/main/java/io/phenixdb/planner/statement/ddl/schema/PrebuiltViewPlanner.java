@@ -11,6 +11,7 @@ import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.statement.ddl.table.StoredQuery;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;

@@ -4,6 +4,7 @@ import io.phenixdb.parser.ddl.CreateView;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.alter.ViewOptions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.table.StoredQuery;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.statement.ddl.schema;
+package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param objects those that it uses
  */
-record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> objects) {
+public record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> objects) {
 
   /** The text of a query without parameters (42P02). */
-  static StoredQuery of(SqlNode query, DdlScope scope) {
+  public static StoredQuery of(SqlNode query, DdlScope scope) {
     return of(query, scope, StoredText.Kind.VIEW);
   }
 
   /** The same for a materialized view. A continuous aggregate reads one table, by plain names. */
-  static StoredQuery of(CreateMaterializedView.Clauses view, DdlScope scope) {
+  public static StoredQuery of(CreateMaterializedView.Clauses view, DdlScope scope) {
     if (view.refresh() == null) {
       return of(view.query(), scope);
     }
@@ -48,7 +48,7 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
   }
 
   /** The text of the query of a continuous aggregate. */
-  static StoredQuery ofAggregate(SqlNode query, DdlScope scope) {
+  public static StoredQuery ofAggregate(SqlNode query, DdlScope scope) {
     return of(query, scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
   }
 
@@ -66,7 +66,8 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
             .toList());
   }
 
-  boolean usesSchema(String schema) {
+  /** Whether it uses an object of a schema. */
+  public boolean usesSchema(String schema) {
     return objects.stream().anyMatch(each -> each.name().schema().equals(schema));
   }
 
@@ -77,7 +78,7 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
    * @param query where to point to when the query's own names do not fit
    * @throws io.phenixdb.storage.error.DatabaseException 42701 when two are the same
    */
-  List<String> names(@Nullable SqlNodeList listed, SqlNode query) {
+  public List<String> names(@Nullable SqlNodeList listed, SqlNode query) {
     List<String> names = new ArrayList<>();
     if (listed != null) {
       listed.forEach(node -> names.add(CatalogNames.last((SqlIdentifier) node)));

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.statement.ddl.schema;
+package io.phenixdb.planner.statement.ddl.alter;
 
 import static java.util.Objects.requireNonNull;
 
@@ -6,31 +6,31 @@ import io.phenixdb.parser.ddl.ColumnDefinition.Properties;
 import io.phenixdb.parser.ddl.alter.AddColumn;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
+import io.phenixdb.planner.binder.continuous.AggregateQuery;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.Command.RefreshContinuous.Extent;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.statement.ddl.table.StoredQuery;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlSelect;
 
 /**
  * Plans ADD COLUMN of a continuous aggregate, which appends an item to its query. The buckets that
  * are not final are recomputed, and the others have NULL in the column.
  */
-public record AggregateColumnPlanner(DdlScope scope, TableDefinition view) {
+record AggregateColumnPlanner(DdlScope scope, TableDefinition view) {
 
   /** Plans the action of a statement with a title. */
-  public Command plan(String title, AddColumn add) {
+  Command plan(String title, AddColumn add) {
     Properties properties = add.column.properties;
     if (!(properties.generation() instanceof SqlNode value)
         || properties.notNull()
@@ -68,10 +68,9 @@ public record AggregateColumnPlanner(DdlScope scope, TableDefinition view) {
   }
 
   private StoredQuery withItem(String name, SqlNode value) {
-    SqlSelect select =
-        (SqlSelect) CopyingShuttle.copy(StoredSql.query(requireNonNull(view.query())));
-    select.getSelectList().add(Trees.as(CopyingShuttle.copy(value), name));
-    return StoredQuery.ofAggregate(select, scope);
+    AggregateQuery query = AggregateQuery.of(view, scope.context(), scope.queries());
+    return StoredQuery.ofAggregate(
+        query.withItem(Trees.as(CopyingShuttle.copy(value), name)), scope);
   }
 
   private Command refresh(DdlScope now, Extent extent) {
