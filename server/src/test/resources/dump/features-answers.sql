@@ -1,6 +1,6 @@
 -- Questions and changes that a database made by features.sql and its reloaded dump answer alike.
 INSERT INTO reading (at, v) VALUES ('2090-01-01', 2) RETURNING id, lv, p;
-INSERT INTO reading (at, v) VALUES ('2020-01-05', 2);
+UPDATE reading SET at = '2020-01-05' WHERE at = '2090-01-01';
 SELECT * FROM unfilled;
 SELECT * FROM pings ORDER BY 1;
 INSERT INTO ping VALUES ('2020-01-05');

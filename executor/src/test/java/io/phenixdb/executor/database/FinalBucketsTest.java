@@ -153,18 +153,25 @@ class FinalBucketsTest extends AgingDatabase {
     }
   }
 
-  @Test
-  void aRestoredViewRefusesLateRowsWhereItLacksParts() {
+  @ParameterizedTest
+  @CsvSource({"AVG(v), AVG(v), false", "MIN(v), NULL::int, false", "MIN(v), MIN(v), true"})
+  void aRestoredViewTakesLateRowsUnlessItLacksParts(String item, String stored, boolean takes) {
     createReadings(false);
-    run(session, "CREATE TABLE daily AS " + BY_DEVICE);
+    run(session, LOAD);
+    run(session, "CREATE TABLE daily AS " + BY_DEVICE.replace("AVG(v)", stored));
+    String query = BY_DEVICE.replace("AVG(v)", item);
     run(
         session,
         "CREATE MATERIALIZED VIEW daily ON PREBUILT TABLE REFRESH CONTINUOUS FINAL AFTER INTERVAL '7' DAY FINAL BEFORE '2025-12-01' AS "
-            + BY_DEVICE);
+            + query);
     run(session, REFRESH);
-    assertRefused(LATE);
+    if (takes) {
+      run(session, LATE);
+    } else {
+      assertRefused(LATE);
+    }
     run(session, LATE.replace("40", "20"));
-    assertDailyIs(BY_DEVICE);
+    assertSame("SELECT COUNT(*)::int FROM reading", "SELECT SUM(n)::int FROM daily");
   }
 
   @ParameterizedTest

@@ -13,7 +13,6 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,13 +143,37 @@ public final class AggregateRefresh {
     TableDefinition stale = staleTable(view, transaction.catalog());
     @Nullable Long[] state = StaleTable.row(Kind.STATE);
     state[StaleTable.FINAL_BEFORE] = time;
-    if (view.columns().stream().anyMatch(ColumnDefinition::isHidden)) {
+    if (mayLackParts(view, transaction)) {
       state[StaleTable.MERGES_FROM] = time;
     }
     transaction.truncate(stale);
     var unused =
         transaction.insert(
             stale, StaleTable.batch(stale, List.of(state, StaleTable.row(Kind.EVERYTHING))));
+  }
+
+  /**
+   * Whether the rows that a view has taken over have NULL for a partial result. They have that in
+   * the hidden columns, and in those that were added after their buckets had become final.
+   */
+  private static boolean mayLackParts(TableDefinition view, Transaction transaction) {
+    List<ContinuousAggregate.AdditiveColumn> columns =
+        Objects.requireNonNull(view.continuous()).additive();
+    int[] parts =
+        IntStream.range(0, columns.size())
+            .filter(i -> columns.get(i).part() != null && columns.get(i).merge() != null)
+            .toArray();
+    try (BatchCursor cursor =
+        transaction.read(view).scan(ScanRequest.of(parts), new ScanStatistics())) {
+      while (cursor.next() instanceof Batch rows) {
+        for (int i = 0; i < parts.length; i++) {
+          if (IntStream.range(0, rows.size()).anyMatch(rows.column(i)::isNull)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   /** The {@link StaleTable} of a view as a catalog has it. */
