@@ -35,14 +35,12 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.column.type.VectorElement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.avatica.util.TimeUnitRange;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
-import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -153,12 +151,6 @@ final class CastBinder {
       return openVector(value, vector, safe, place);
     }
     RelDataType type = type(name);
-    if (Untyped.of(value) instanceof Untyped parameter
-        && parameter.place() instanceof SqlDynamicParam
-        && Set.of(DataType.OPEN_VECTOR, DataType.OPEN_HALFVEC)
-            .contains(TypeMapping.dataType(type))) {
-      return parameter.declaredAs(make, type); // A client has declared it so.
-    }
     if (Casts.isInterval(typeOf(value)) && TypeMapping.dataType(type).kind() == TypeKind.TIME) {
       return coercion.cast(coercion.convert(value, DataType.INTERVAL), type, safe, place);
     }
