@@ -5,115 +5,46 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A setting of {@link OperationOptions} by its user-facing name. */
 public enum OperationSetting {
-  ACCESS_EVENTS(
-      When.AT_OPENING,
-      "Whether it is recorded what transactions read.",
-      options -> word(options.journal().accesses()),
-      (options, value) -> options.withJournal(options.journal().withAccesses(value.flag()))),
+  ACCESS_EVENTS(When.AT_OPENING, "Whether it is recorded what transactions read."),
   ADAPTIVE_PLACEMENT(
       When.AT_ONCE,
-      "Whether rows that are read often are put together, so that they stay in memory.",
-      options -> word(options.adaptivePlacement()),
-      (options, value) -> options.withAdaptivePlacement(value.flag())),
+      "Whether rows that are read often are put together, so that they stay in memory."),
   AUDIT(
-      When.AT_OPENING,
-      "Whether definitions, settings, backups and checks go to the audit trail.",
-      options -> word(options.journal().audit()),
-      (options, value) -> options.withJournal(options.journal().withAudit(value.flag()))),
+      When.AT_OPENING, "Whether definitions, settings, backups and checks go to the audit trail."),
   BLOCK_CACHE_BYTES(
-      When.AT_ONCE,
-      "The most that blocks of tables take in memory; 0 means what others leave.",
-      options -> Long.toString(options.blockCacheBytes()),
-      (options, value) -> options.withBlockCacheBytes(value.number())),
-  CHANGE_FEED(
-      When.AT_OPENING,
-      "Whether changed rows go to the change feed.",
-      options -> word(options.journal().changes()),
-      (options, value) -> options.withJournal(options.journal().withChanges(value.flag()))),
-  CHECKPOINT_LOG_BYTES(
-      When.AT_ONCE,
-      "Bytes of the log after which a checkpoint is made.",
-      options -> Long.toString(options.checkpointLogBytes()),
-      (options, value) -> options.withCheckpointLogBytes(value.number())),
+      When.AT_ONCE, "The most that blocks of tables take in memory; 0 means what others leave."),
+  CHANGE_FEED(When.AT_OPENING, "Whether changed rows go to the change feed."),
+  CHECKPOINT_LOG_BYTES(When.AT_ONCE, "Bytes of the log after which a checkpoint is made."),
   COMPACTION_BYTES_PER_SECOND(
-      When.AT_ONCE,
-      "The most that compaction reads and writes a second; 0 means no limit.",
-      options -> Long.toString(options.compactionBytesPerSecond()),
-      (options, value) -> options.withCompactionBytesPerSecond(value.number())),
-  ENCRYPTION_KEY(
-      When.AT_OPENING,
-      "Where the master keys are that the database is encrypted with.",
-      OperationOptions::encryptionKey,
-      (options, value) -> options.withEncryptionKey(value.keyStore())),
+      When.AT_ONCE, "The most that compaction reads and writes a second; 0 means no limit."),
+  ENCRYPTION_KEY(When.AT_OPENING, "Where the master keys are that the database is encrypted with."),
   GPU(
       When.AT_OPENING,
-      "Whether an NVIDIA card, if there is one, takes large exact searches and builds of indexes.",
-      options -> word(options.gpu()),
-      (options, value) -> options.withGpu(value.flag())),
+      "Whether an NVIDIA card, if there is one, takes large exact searches and builds of indexes."),
   JOURNAL_KEEP_DAYS(
-      When.AT_ONCE,
-      "Days after which the change feed and the accesses are forgotten.",
-      options -> Integer.toString(options.journal().keepDays()),
-      (options, value) ->
-          options.withJournal(
-              options.journal().withKeepDays((int) Math.min(Integer.MAX_VALUE, value.number())))),
-  JOURNAL_MAX_BYTES(
-      When.AT_ONCE,
-      "Size beyond which the oldest days of the journal are deleted.",
-      options -> Long.toString(options.journal().maxBytes()),
-      (options, value) -> options.withJournal(options.journal().withMaxBytes(value.number()))),
+      When.AT_ONCE, "Days after which the change feed and the accesses are forgotten."),
+  JOURNAL_MAX_BYTES(When.AT_ONCE, "Size beyond which the oldest days of the journal are deleted."),
   LEARN_FROM_READS(
       When.AT_OPENING,
-      "Whether graphs that say so learn the probabilities of their edges from what is read.",
-      options -> word(options.learning()),
-      (options, value) -> options.withLearning(value.flag())),
+      "Whether graphs that say so learn the probabilities of their edges from what is read."),
   LOG_ARCHIVE(
       When.AT_OPENING,
-      "Folder that log files are moved to instead of being deleted; empty for none.",
-      options -> {
-        Path archive = options.logArchive();
-        return archive == null ? "" : archive.toString();
-      },
-      (options, value) -> options.withLogArchive(value.text().isEmpty() ? null : value.folder())),
+      "Folder that log files are moved to instead of being deleted; empty for none."),
   REMOTE_CACHE_BYTES(
       When.AT_ONCE,
-      "The most that the disk keeps of what was read from object stores; 0 means nothing.",
-      options -> Long.toString(options.remote().cacheBytes()),
-      (options, value) -> options.withRemote(options.remote().withCacheBytes(value.number()))),
-  REMOTE_PRICE_PER_GIB(
-      When.AT_ONCE,
-      "What a GiB in an object store costs a month, for sys.tiers.",
-      options -> options.remote().pricePerGib().toPlainString(),
-      (options, value) -> options.withRemote(options.remote().withPricePerGib(value.decimal()))),
+      "The most that the disk keeps of what was read from object stores; 0 means nothing."),
+  REMOTE_PRICE_PER_GIB(When.AT_ONCE, "What a GiB in an object store costs a month, for sys.tiers."),
   S3_ENDPOINT(
       When.AT_ONCE,
-      "Address of a service that speaks S3's protocol; empty for what the environment says.",
-      options -> options.remote().endpoint(),
-      (options, value) -> options.withRemote(options.remote().withEndpoint(value.address()))),
+      "Address of a service that speaks S3's protocol; empty for what the environment says."),
   S3_PATH_STYLE(
-      When.AT_ONCE,
-      "Whether buckets are named in the path of addresses: on, off, or auto.",
-      options -> options.remote().pathStyle().name().toLowerCase(Locale.ROOT),
-      (options, value) -> options.withRemote(options.remote().withPathStyle(value.pathStyle()))),
-  S3_REGION(
-      When.AT_ONCE,
-      "Region of the buckets; empty for what the environment says.",
-      options -> options.remote().region(),
-      (options, value) -> options.withRemote(options.remote().withRegion(value.text()))),
-  S3_TIMEOUT_SECONDS(
-      When.AT_ONCE,
-      "Seconds that one request to an object store may take.",
-      options -> Integer.toString(options.remote().timeoutSeconds()),
-      (options, value) ->
-          options.withRemote(
-              options
-                  .remote()
-                  .withTimeoutSeconds((int) Math.min(Integer.MAX_VALUE, value.number()))));
+      When.AT_ONCE, "Whether buckets are named in the path of addresses: on, off, or auto."),
+  S3_REGION(When.AT_ONCE, "Region of the buckets; empty for what the environment says."),
+  S3_TIMEOUT_SECONDS(When.AT_ONCE, "Seconds that one request to an object store may take.");
 
   /** When a new value is in force. */
   private enum When {
@@ -121,22 +52,12 @@ public enum OperationSetting {
     AT_OPENING
   }
 
-  /** Puts a value into options. */
-  private interface Change {
-    OperationOptions apply(OperationOptions options, Value value);
-  }
-
   private final When when;
   private final String description;
-  private final Function<OperationOptions, String> reader;
-  private final Change change;
 
-  OperationSetting(
-      When when, String description, Function<OperationOptions, String> reader, Change change) {
+  OperationSetting(When when, String description) {
     this.when = when;
     this.description = description;
-    this.reader = reader;
-    this.change = change;
   }
 
   /**
@@ -181,7 +102,30 @@ public enum OperationSetting {
 
   /** Its value in options, as {@link #set} takes it. */
   public String get(OperationOptions options) {
-    return reader.apply(options);
+    return switch (this) {
+      case ACCESS_EVENTS -> word(options.journal().accesses());
+      case ADAPTIVE_PLACEMENT -> word(options.adaptivePlacement());
+      case AUDIT -> word(options.journal().audit());
+      case BLOCK_CACHE_BYTES -> Long.toString(options.blockCacheBytes());
+      case CHANGE_FEED -> word(options.journal().changes());
+      case CHECKPOINT_LOG_BYTES -> Long.toString(options.checkpointLogBytes());
+      case COMPACTION_BYTES_PER_SECOND -> Long.toString(options.compactionBytesPerSecond());
+      case ENCRYPTION_KEY -> options.encryptionKey();
+      case GPU -> word(options.gpu());
+      case JOURNAL_KEEP_DAYS -> Integer.toString(options.journal().keepDays());
+      case JOURNAL_MAX_BYTES -> Long.toString(options.journal().maxBytes());
+      case LEARN_FROM_READS -> word(options.learning());
+      case LOG_ARCHIVE -> {
+        Path archive = options.logArchive();
+        yield archive == null ? "" : archive.toString();
+      }
+      case REMOTE_CACHE_BYTES -> Long.toString(options.remote().cacheBytes());
+      case REMOTE_PRICE_PER_GIB -> options.remote().pricePerGib().toPlainString();
+      case S3_ENDPOINT -> options.remote().endpoint();
+      case S3_PATH_STYLE -> options.remote().pathStyle().name().toLowerCase(Locale.ROOT);
+      case S3_REGION -> options.remote().region();
+      case S3_TIMEOUT_SECONDS -> Integer.toString(options.remote().timeoutSeconds());
+    };
   }
 
   /**
@@ -191,8 +135,37 @@ public enum OperationSetting {
    * @throws IllegalArgumentException when it is none
    * @throws io.phenixdb.storage.error.DatabaseException 22023 when it is out of bounds
    */
-  public OperationOptions set(OperationOptions options, String value, Path directory) {
-    return change.apply(options, new Value(label(), value, directory));
+  public OperationOptions set(OperationOptions options, String text, Path directory) {
+    Value value = new Value(label(), text, directory);
+    return switch (this) {
+      case ACCESS_EVENTS -> options.withJournal(options.journal().withAccesses(value.flag()));
+      case ADAPTIVE_PLACEMENT -> options.withAdaptivePlacement(value.flag());
+      case AUDIT -> options.withJournal(options.journal().withAudit(value.flag()));
+      case BLOCK_CACHE_BYTES -> options.withBlockCacheBytes(value.number());
+      case CHANGE_FEED -> options.withJournal(options.journal().withChanges(value.flag()));
+      case CHECKPOINT_LOG_BYTES -> options.withCheckpointLogBytes(value.number());
+      case COMPACTION_BYTES_PER_SECOND -> options.withCompactionBytesPerSecond(value.number());
+      case ENCRYPTION_KEY -> options.withEncryptionKey(value.keyStore());
+      case GPU -> options.withGpu(value.flag());
+      case JOURNAL_KEEP_DAYS ->
+          options.withJournal(
+              options.journal().withKeepDays((int) Math.min(Integer.MAX_VALUE, value.number())));
+      case JOURNAL_MAX_BYTES -> options.withJournal(options.journal().withMaxBytes(value.number()));
+      case LEARN_FROM_READS -> options.withLearning(value.flag());
+      case LOG_ARCHIVE -> options.withLogArchive(value.text().isEmpty() ? null : value.folder());
+      case REMOTE_CACHE_BYTES ->
+          options.withRemote(options.remote().withCacheBytes(value.number()));
+      case REMOTE_PRICE_PER_GIB ->
+          options.withRemote(options.remote().withPricePerGib(value.decimal()));
+      case S3_ENDPOINT -> options.withRemote(options.remote().withEndpoint(value.address()));
+      case S3_PATH_STYLE -> options.withRemote(options.remote().withPathStyle(value.pathStyle()));
+      case S3_REGION -> options.withRemote(options.remote().withRegion(value.text()));
+      case S3_TIMEOUT_SECONDS ->
+          options.withRemote(
+              options
+                  .remote()
+                  .withTimeoutSeconds((int) Math.min(Integer.MAX_VALUE, value.number())));
+    };
   }
 
   private static String word(boolean on) {
