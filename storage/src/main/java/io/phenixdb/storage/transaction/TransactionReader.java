@@ -640,9 +640,9 @@ final class TransactionReader implements TableReader, LongPredicate {
     if (store == null || request.ranges().isEmpty()) {
       return estimatedRows();
     }
-    ColumnSelection none = ColumnSelection.of(table, new int[0]);
+    ColumnSelection columns = ColumnSelection.of(table, request.columns());
     try (TableScan scan =
-        new TableScan(store, table, none, 0, null, request, new ScanStatistics())) {
+        new TableScan(store, table, columns, 0, null, request, new ScanStatistics())) {
       return scan.rowsToRead();
     }
   }
