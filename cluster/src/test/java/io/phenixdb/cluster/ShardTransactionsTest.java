@@ -487,10 +487,31 @@ class ShardTransactionsTest extends ShardedClusterFixture {
   }
 
   @Test
-  void everyShardRefusesARowForAFinalBucket() {
-    nodes.write("CREATE TABLE late (id INT PRIMARY KEY, taken DATE) DISTRIBUTED BY (id)");
+  void everyShardAddsARowToAFinalBucket() {
+    createLateTable("backfilled", "COUNT(*)");
+    for (int id = 1; id <= 8; id++) {
+      nodes.write("INSERT INTO backfilled VALUES (" + id + ", CURRENT_DATE - 40)");
+    }
+    String count = "SELECT CAST(SUM(n) AS BIGINT) FROM backfilled_days";
+    assertEquals(8, cluster.read(0, count));
+    nodes.write("REFRESH MATERIALIZED VIEW backfilled_days");
+    nodes.write("DELETE FROM backfilled");
+    assertEquals(8, cluster.read(0, count));
+  }
+
+  private void createLateTable(String name, String aggregate) {
+    nodes.write("CREATE TABLE " + name + " (id INT PRIMARY KEY, taken DATE) DISTRIBUTED BY (id)");
     nodes.write(
-        "CREATE MATERIALIZED VIEW late_days REFRESH CONTINUOUS FINAL AFTER INTERVAL '30' DAY AS SELECT TIME_BUCKET('1 day', taken) AS day, COUNT(*) AS n FROM late GROUP BY 1");
+        """
+        CREATE MATERIALIZED VIEW %1$s_days REFRESH CONTINUOUS FINAL AFTER INTERVAL '30' DAY AS
+        SELECT TIME_BUCKET('1 day', taken) AS day, %2$s AS n FROM %1$s GROUP BY 1
+        """
+            .formatted(name, aggregate));
+  }
+
+  @Test
+  void everyShardRefusesARowThatAFinalBucketCannotCount() {
+    createLateTable("late", "COUNT(DISTINCT id)");
     for (int id = 1; id <= 8; id++) {
       String insert = "INSERT INTO late VALUES (" + id + ", CURRENT_DATE - %d)";
       assertEquals(
