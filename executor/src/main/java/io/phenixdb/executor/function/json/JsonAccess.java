@@ -13,7 +13,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -129,10 +128,10 @@ final class JsonAccess {
 
   /** The names of an object's members, the texts in an array, or a text itself. */
   static Set<String> names(Arguments args, int row) {
-    JsonItem value = JsonItem.of(args.string(0, row));
+    JsonItem value = JsonItem.of(args, 0, row);
     Set<String> names = new HashSet<>();
     if (value.isObject()) {
-      JsonPath.members(value.document(), value.start(), (name, start) -> names.add(name));
+      value.forEachMember((name, _) -> names.add(name));
     }
     for (JsonItem element : value.isArray() ? value.elements() : List.of(value)) {
       if (element.first() == '"') {
@@ -201,26 +200,22 @@ final class JsonAccess {
   /** Each member as an array of its name and its value, which is JSONB if the object is. */
   static void members(Arguments args, int row, ColumnBuilder out) {
     JsonBytes object = require('{', args, row);
-    for (int at = object.first(object.root()); at != NONE; at = object.next(object.valueOf(at))) {
-      out.elements()
-          .appendString("[" + object.json(at) + ", " + object.json(object.valueOf(at)) + "]");
+    for (int at = object.first(object.root()); at != NONE; ) {
+      int value = object.valueOf(at);
+      JsonSlice.array(List.of(object.slice(at), object.slice(value))).appendTo(out.elements());
+      at = object.next(value);
     }
     out.endArray();
   }
 
   static void lastValues(Arguments args, int row, ColumnBuilder out) {
     JsonBytes given = require('{', args, row);
-    JsonText reader = new JsonText(given.json(given.root()));
-    Map<String, Integer> last = new HashMap<>();
-    JsonPath.members(reader, 0, last::put);
+    Map<String, Integer> last = given.members(given.root());
     StringBuilder object = new StringBuilder("{");
-    JsonPath.members(
-        reader,
-        0,
-        (key, own) -> {
-          int start = last.getOrDefault(key, own);
+    JsonItem.of(args, 0, row)
+        .forEachMember((key, own) -> {
           JsonText.quote(object.append(object.length() > 1 ? "," : ""), key);
-          object.append(':').append(reader.text(), start, reader.skipValue(start));
+          object.append(':').append(given.json(last.getOrDefault(key, own.start())));
         });
     out.appendString(object.append('}').toString());
   }

@@ -6,6 +6,9 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,12 +17,16 @@ import java.util.stream.IntStream;
 
 /**
  * Finds values in the UTF-8 bytes of a stored JSON document, without decoding it. The document was
- * validated when it became JSON, so this only matches brackets and quotes. A value or a name is
- * known by the position of its first byte. Immutable.
+ * validated when it became JSON, so this only matches brackets and quotes, eight bytes at a time. A
+ * value or a name is known by the position of its first byte. Immutable.
  */
 final class JsonBytes {
   /** The position of a value that does not exist. */
   static final int NONE = -1;
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long EACH_BYTE = 0x0101010101010101L;
 
   private final byte[] bytes;
   private final int root;
@@ -229,11 +236,14 @@ final class JsonBytes {
   }
 
   private int endOfString(int value) {
-    for (int at = value + 1; at < end; at++) {
-      if (bytes[at] == '"') {
-        return at + 1;
-      } else if (bytes[at] == '\\') {
-        at++;
+    for (int at = value + 1; at < end; ) {
+      long stops = matches(word(at), '"') | matches(word(at), '\\');
+      at += Long.numberOfTrailingZeros(stops) / Byte.SIZE;
+      if (stops != 0 && at < end) {
+        if (bytes[at] == '"') {
+          return at + 1;
+        }
+        at += 2;
       }
     }
     throw unfinished();
@@ -241,17 +251,39 @@ final class JsonBytes {
 
   private int endOfContainer(int value) {
     int depth = 0;
-    int at = value;
-    while (at < end) {
-      byte next = bytes[at];
-      at = next == '"' ? endOfString(at) : at + 1;
-      if (next == '{' || next == '[') {
-        depth++;
-      } else if ((next == '}' || next == ']') && --depth == 0) {
-        return at;
+    for (int at = value; at < end; ) {
+      // Outside strings, only brackets and letters have the bit 0x40.
+      long stops = matches(word(at), '"') | (word(at) & 0x40 * EACH_BYTE);
+      at += Long.numberOfTrailingZeros(stops) / Byte.SIZE;
+      if (stops != 0 && at < end) {
+        byte next = bytes[at];
+        at = next == '"' ? endOfString(at) : at + 1;
+        if (next == '{' || next == '[') {
+          depth++;
+        } else if ((next == '}' || next == ']') && --depth == 0) {
+          return at;
+        }
       }
     }
     throw unfinished();
+  }
+
+  /** The eight bytes from a position on, the first one lowest. Zeros follow the array's end. */
+  private long word(int at) {
+    if (at <= bytes.length - Long.BYTES) {
+      return (long) LONGS.get(bytes, at);
+    }
+    long word = 0;
+    for (int i = bytes.length - 1; i >= at; i--) {
+      word = word << Byte.SIZE | (bytes[i] & 0xff);
+    }
+    return word;
+  }
+
+  /** A word whose lowest set bit is in the first byte that equals a character; 0 if none does. */
+  private static long matches(long word, char character) {
+    long differences = word ^ character * EACH_BYTE;
+    return (differences - EACH_BYTE) & ~differences & 0x80 * EACH_BYTE;
   }
 
   private int endOfWord(int value) {

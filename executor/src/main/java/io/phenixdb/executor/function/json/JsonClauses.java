@@ -4,6 +4,7 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.executor.value.codec.JsonbParser;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
@@ -27,7 +28,8 @@ public final class JsonClauses {
     new PathEvaluation(
             JsonItem.of(document),
             path.strict(),
-            new PathEvaluation.Environment(JsonItem.of("{}"), null, args.context()::checkCancelled))
+            new PathEvaluation.Environment(
+                JsonItem.EMPTY_OBJECT, null, args.context()::checkCancelled))
         .run(
             path.expression(),
             item -> {
@@ -51,15 +53,14 @@ public final class JsonClauses {
   }
 
   /** The text of the SQL value of a scalar; null for null, objects and arrays. */
-  static @Nullable String output(Arguments args, String json) {
-    return switch (json.charAt(0)) {
-      case 't', 'f' -> json.substring(0, 1);
-      case '"', '{', '[', 'n' -> JsonPath.scalar(json);
-      default ->
-          new String(
-              (byte[]) CastText.parse(json, DataType.JSONB, args.context().datetimeInput()),
-              StandardCharsets.UTF_8);
-    };
+  static @Nullable String output(JsonItem item) {
+    if (item.isNumber()) {
+      byte[] number = item.text().getBytes(StandardCharsets.UTF_8);
+      return new String(JsonbParser.parse(number, 0, number.length), StandardCharsets.UTF_8);
+    }
+    return item.first() == 't' || item.first() == 'f'
+        ? String.valueOf(item.first())
+        : item.scalar();
   }
 
   /** JSON_VALUE. */
@@ -75,13 +76,15 @@ public final class JsonClauses {
             items.size() > 1 ? SqlState.SEVERAL_JSON_ITEMS : SqlState.JSON_SCALAR_REQUIRED,
             "JSON_VALUE needs a single scalar");
       } else if (!items.isEmpty()) {
-        String json = items.getFirst().text();
-        String text = type.isCharacter() ? output(args, json) : JsonPath.scalar(json);
+        JsonItem item = items.getFirst();
+        String text = type.isCharacter() ? output(item) : item.scalar();
         // As JSON, a string keeps its quotes.
         return text == null
             ? null
             : CastText.parse(
-                type.kind() == TypeKind.JSON ? json : text, type, args.context().datetimeInput());
+                type.kind() == TypeKind.JSON ? item.text() : text,
+                type,
+                args.context().datetimeInput());
       }
     } catch (DatabaseException e) {
       requireHandled(e, args.string(4, row));

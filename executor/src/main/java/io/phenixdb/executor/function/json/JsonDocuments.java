@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -48,25 +47,13 @@ public final class JsonDocuments {
         && (args.string(1, row).equals("VALUE") || args.string(1, row).equals(kind));
   }
 
-  /** The values of an object's members or of an array's elements. */
-  private static List<JsonItem> children(JsonItem item) {
-    List<JsonItem> children = new ArrayList<>(item.isArray() ? item.elements() : List.of());
-    if (item.isObject()) {
-      JsonPath.members(
-          item.document(),
-          item.start(),
-          (_, start) -> children.add(new JsonItem(item.document(), start)));
-    }
-    return children;
-  }
-
   /** JSON_DEPTH. */
   public static @Nullable Object depth(Arguments args, int row) {
     return ofDocument(args, row, item -> item.first() == 'n' ? null : depth(item));
   }
 
   private static int depth(JsonItem item) {
-    return 1 + children(item).stream().mapToInt(JsonDocuments::depth).max().orElse(0);
+    return 1 + item.children().stream().mapToInt(JsonDocuments::depth).max().orElse(0);
   }
 
   /** JSON_LENGTH. */
@@ -81,7 +68,7 @@ public final class JsonDocuments {
             return items.isEmpty() ? null : items.size();
           }
           JsonItem item = items.getFirst();
-          return item.isArray() || item.isObject() ? children(item).size() : 1;
+          return item.isArray() || item.isObject() ? item.children().size() : 1;
         });
   }
 
@@ -142,15 +129,12 @@ public final class JsonDocuments {
       return item.text();
     }
     StringBuilder out = new StringBuilder("{");
-    JsonPath.members(
-        item.document(),
-        item.start(),
-        (name, start) -> {
-          if (!removed.contains(start)) {
-            JsonText.quote(out.append(out.length() == 1 ? "" : ","), name);
-            out.append(':').append(without(new JsonItem(item.document(), start), removed));
-          }
-        });
+    item.forEachMember((name, value) -> {
+      if (!removed.contains(value.start())) {
+        JsonText.quote(out.append(out.length() == 1 ? "" : ","), name);
+        out.append(':').append(without(value, removed));
+      }
+    });
     return out.append('}').toString();
   }
 

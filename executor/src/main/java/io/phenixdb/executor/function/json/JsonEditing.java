@@ -58,7 +58,7 @@ final class JsonEditing {
   static RowFunction pretty(Arguments args) {
     return (row, out) -> {
       StringBuilder text = new StringBuilder();
-      indented(JsonItem.of(args.string(0, row)), "", text);
+      indented(JsonItem.of(args, 0, row), "", text);
       out.appendString(text.toString());
     };
   }
@@ -194,14 +194,11 @@ final class JsonEditing {
     String[] separator = {"\n"};
     out.append(item.first());
     if (item.isObject()) {
-      JsonPath.members(
-          item.document(),
-          item.start(),
-          (name, value) -> {
-            JsonText.quote(out.append(separator[0]).append(inner), name);
-            indented(new JsonItem(item.document(), value), inner, out.append(": "));
-            separator[0] = ",\n";
-          });
+      item.forEachMember((name, value) -> {
+        JsonText.quote(out.append(separator[0]).append(inner), name);
+        indented(value, inner, out.append(": "));
+        separator[0] = ",\n";
+      });
     } else {
       for (JsonItem element : item.elements()) {
         indented(element, inner, out.append(separator[0]).append(inner));

@@ -1,28 +1,41 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.value.codec.JsonText;
+import static io.phenixdb.executor.function.json.JsonBytes.NONE;
+
+import io.phenixdb.executor.function.Arguments;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value within a JSON document, by the position where its text starts.
+ * A value within a valid JSON document, by the position where its text starts.
  *
  * @param datetime what the path method {@code datetime()} has read; null for other values
  */
-record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
-  JsonItem(JsonText document, int start) {
+record JsonItem(JsonBytes document, int start, @Nullable PathDatetime datetime) {
+  static final JsonItem EMPTY_OBJECT = of("{}");
+
+  JsonItem(JsonBytes document, int start) {
     this(document, start, null);
   }
 
   static JsonItem of(PathDatetime datetime) {
-    return new JsonItem(new JsonText('"' + datetime.toString() + '"'), 0, datetime);
+    return new JsonItem(of('"' + datetime.toString() + '"').document, 0, datetime);
   }
 
   /** The value that a text holds. */
   static JsonItem of(String json) {
-    JsonText document = new JsonText(json);
-    return new JsonItem(document, document.skipBlanks(0));
+    byte[] utf8 = json.getBytes(StandardCharsets.UTF_8);
+    JsonBytes document = new JsonBytes(utf8, 0, utf8.length, false);
+    return new JsonItem(document, document.root());
+  }
+
+  /** The document in an argument. */
+  static JsonItem of(Arguments args, int argument, int row) {
+    JsonBytes document = JsonBytes.of(args, argument, row);
+    return new JsonItem(document, document.root());
   }
 
   static JsonItem of(boolean value) {
@@ -31,16 +44,25 @@ record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
 
   /** Its first character: that of a string, number, object and so on. */
   char first() {
-    return document.at(start);
+    return document.kind(start);
   }
 
   String text() {
-    return document.text().substring(start, document.skipValue(start));
+    return document.json(start);
   }
 
   /** The characters of a string. */
   String string() {
     return document.string(start);
+  }
+
+  /** The text of a scalar, a string without its quotes; null for null, objects and arrays. */
+  @Nullable String scalar() {
+    return switch (first()) {
+      case '"' -> string();
+      case '{', '[', 'n' -> null;
+      default -> text();
+    };
   }
 
   boolean isString() {
@@ -49,18 +71,18 @@ record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
 
   /** The value of an object's member, or null; of equal names the last one counts. */
   @Nullable JsonItem member(String name) {
-    int found = -1;
-    int at = document.skipBlanks(start + 1);
-    while (document.at(at) == '"') {
-      int nameEnd = document.skipValid(at);
-      int value = document.skipBlanks(document.skipBlanks(nameEnd) + 1);
-      if (document.isString(at, nameEnd, name)) {
-        found = value;
-      }
-      at = document.skipBlanks(document.skipValid(value));
-      at = document.at(at) == ',' ? document.skipBlanks(at + 1) : at;
+    byte[] utf8 = name.getBytes(StandardCharsets.UTF_8);
+    int found = document.member(start, utf8, 0, utf8.length);
+    return found == NONE ? null : new JsonItem(document, found);
+  }
+
+  /** Visits the names and values of an object in their order. */
+  void forEachMember(BiConsumer<String, JsonItem> visitor) {
+    for (int name = document.first(start); name != NONE; ) {
+      int value = document.valueOf(name);
+      visitor.accept(document.string(name), new JsonItem(document, value));
+      name = document.next(value);
     }
-    return found < 0 ? null : new JsonItem(document, found);
   }
 
   /** The elements of an array or the values of an object; none for a scalar. */
@@ -69,7 +91,7 @@ record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
       return isArray() ? elements() : List.of();
     }
     List<JsonItem> values = new ArrayList<>();
-    JsonPath.members(document, start, (key, value) -> values.add(new JsonItem(document, value)));
+    forEachMember((_, value) -> values.add(value));
     return values;
   }
 
@@ -87,8 +109,9 @@ record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
 
   List<JsonItem> elements() {
     List<JsonItem> elements = new ArrayList<>();
-    JsonPath.elements(document, start)
-        .forEach(position -> elements.add(new JsonItem(document, position)));
+    for (int at = document.first(start); at != NONE; at = document.next(at)) {
+      elements.add(new JsonItem(document, at));
+    }
     return elements;
   }
 }

@@ -72,7 +72,7 @@ public final class JsonMembers {
       }
       names.addAll(members);
     } else if (JsonItem.of(argument) instanceof JsonItem contained && contained.isObject()) {
-      JsonPath.members(contained.document(), contained.start(), (name, _) -> names.add(name));
+      contained.forEachMember((name, _) -> names.add(name));
     }
     return true;
   }
@@ -127,15 +127,12 @@ public final class JsonMembers {
       return json;
     }
     StringBuilder out = new StringBuilder("{");
-    JsonPath.members(
-        item.document(),
-        item.start(),
-        (name, start) -> {
-          if (names.contains(name)) {
-            JsonText.quote(out.append(out.length() > 1 ? ", " : ""), name);
-            out.append(": ").append(json, start, item.document().skipValue(start));
-          }
-        });
+    item.forEachMember((name, value) -> {
+      if (names.contains(name)) {
+        JsonText.quote(out.append(out.length() > 1 ? ", " : ""), name);
+        out.append(": ").append(value.text());
+      }
+    });
     return out.append('}').toString();
   }
 }

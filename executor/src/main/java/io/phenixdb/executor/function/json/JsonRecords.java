@@ -79,14 +79,14 @@ public final class JsonRecords {
             out,
             args.isNull(1, row)
                 ? args.boxed(0, row)
-                : populated(args, row, JsonItem.of(args.string(1, row))));
+                : populated(args, row, JsonItem.of(args, 1, row)));
   }
 
   /** Arguments: a row, which may be NULL; an array of objects. */
   public static RowFunction populateAll(Arguments args) {
     requireRow(args);
     return (row, out) -> {
-      JsonItem array = JsonItem.of(args.isNull(1, row) ? "[]" : args.string(1, row));
+      JsonItem array = args.isNull(1, row) ? JsonItem.of("[]") : JsonItem.of(args, 1, row);
       if (!array.isArray()) {
         throw Errors.invalidArgument("a set of rows is made of a JSON array");
       }
@@ -110,17 +110,13 @@ public final class JsonRecords {
     RowType row = Objects.requireNonNull(type.row());
     @Nullable Object[] fields =
         base == null ? new Object[row.fields().size()] : RowCodec.fields((byte[]) base);
-    JsonPath.members(
-        object.document(),
-        object.start(),
-        (name, start) -> {
-          int position = row.position(name);
-          if (position >= 0) {
-            JsonItem member = new JsonItem(object.document(), start);
-            fields[position] =
-                value(row.fields().get(position).type(), fields[position], member, datetimes);
-          }
-        });
+    object.forEachMember((name, member) -> {
+      int position = row.position(name);
+      if (position >= 0) {
+        fields[position] =
+            value(row.fields().get(position).type(), fields[position], member, datetimes);
+      }
+    });
     return RowCodec.box(fields, type);
   }
 

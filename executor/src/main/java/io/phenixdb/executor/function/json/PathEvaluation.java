@@ -268,15 +268,13 @@ final class PathEvaluation {
           SqlState.JSON_OBJECT_NOT_FOUND, ".keyvalue() in a JSON path wants an object");
     }
     List<JsonItem> pairs = new ArrayList<>();
-    JsonPath.members(
-        item.document(),
-        item.start(),
-        (key, value) -> {
-          StringBuilder pair = new StringBuilder("{\"id\": " + item.start() + ", \"key\": ");
-          JsonText.quote(pair, key);
-          pair.append(", \"value\": ").append(new JsonItem(item.document(), value).text());
-          pairs.add(JsonItem.of(pair.append('}').toString()));
-        });
+    int id = item.start() - item.document().root();
+    item.forEachMember((key, value) -> {
+      StringBuilder pair = new StringBuilder("{\"id\": " + id + ", \"key\": ");
+      JsonText.quote(pair, key);
+      pair.append(", \"value\": ").append(value.text());
+      pairs.add(JsonItem.of(pair.append('}').toString()));
+    });
     return pairs;
   }
 

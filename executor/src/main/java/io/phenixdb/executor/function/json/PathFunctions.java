@@ -8,6 +8,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of a JSON value and a path over one batch. PostgreSQL's take an object of variables
@@ -24,7 +25,7 @@ final class PathFunctions {
    * @param values those before the error, if there was one
    * @param failed whether an error was suppressed
    */
-  private record Found(List<String> values, boolean failed) {}
+  private record Found(List<JsonItem> values, boolean failed) {}
 
   /** The functions; if {@code zoned}, times without a zone are in the session's. */
   PathFunctions(Arguments args, boolean zoned) {
@@ -33,17 +34,17 @@ final class PathFunctions {
   }
 
   void query(int row, ColumnBuilder out) {
-    evaluate(row, isSilent(row), false).values().forEach(out.elements()::appendString);
-    out.endArray();
+    appendAll(evaluate(row, isSilent(row), false).values(), out);
   }
 
   void queryArray(int row, ColumnBuilder out) {
-    out.appendString(JsonEditing.array(evaluate(row, isSilent(row), false).values()));
+    List<JsonItem> values = evaluate(row, isSilent(row), false).values();
+    out.appendString(JsonEditing.array(values.stream().map(JsonItem::text).toList()));
   }
 
   void queryFirst(int row, ColumnBuilder out) {
-    List<String> values = evaluate(row, isSilent(row), false).values();
-    out.appendStringOrNull(values.isEmpty() ? null : values.getFirst());
+    List<JsonItem> values = evaluate(row, isSilent(row), false).values();
+    append(values.isEmpty() ? null : values.getFirst(), out);
   }
 
   void exists(int row, ColumnBuilder out) {
@@ -64,8 +65,8 @@ final class PathFunctions {
   }
 
   private void match(int row, boolean silent, ColumnBuilder out) {
-    List<String> values = evaluate(row, silent, false).values();
-    String result = values.size() == 1 ? values.getFirst() : "";
+    List<JsonItem> values = evaluate(row, silent, false).values();
+    String result = values.size() == 1 ? values.getFirst().text() : "";
     if (result.equals("true") || result.equals("false")) {
       out.appendLong(result.equals("true") ? 1 : 0);
     } else if (result.equals("null") || silent) {
@@ -79,26 +80,25 @@ final class PathFunctions {
 
   /** The rows of JSON_TABLE. */
   void rows(int row, ColumnBuilder out) {
-    valuesOrNone(row).forEach(out.elements()::appendString);
-    out.endArray();
+    appendAll(valuesOrNone(row), out);
   }
 
   /** JSON_VALUE. */
   void scalar(int row, ColumnBuilder out) {
-    List<String> values = valuesOrNone(row);
-    out.appendStringOrNull(values.size() == 1 ? JsonPath.scalar(values.getFirst()) : null);
+    List<JsonItem> values = valuesOrNone(row);
+    out.appendStringOrNull(values.size() == 1 ? values.getFirst().scalar() : null);
   }
 
   /** JSON_VALUE with a character type. */
   void output(int row, ColumnBuilder out) {
-    List<String> values = valuesOrNone(row);
-    out.appendStringOrNull(values.size() == 1 ? JsonClauses.output(args, values.getFirst()) : null);
+    List<JsonItem> values = valuesOrNone(row);
+    out.appendStringOrNull(values.size() == 1 ? JsonClauses.output(values.getFirst()) : null);
   }
 
   /** JSON_QUERY. */
   void value(int row, ColumnBuilder out) {
-    List<String> values = valuesOrNone(row);
-    out.appendStringOrNull(values.size() == 1 ? values.getFirst() : null);
+    List<JsonItem> values = valuesOrNone(row);
+    append(values.size() == 1 ? values.getFirst() : null, out);
   }
 
   /** JSON_EXISTS. */
@@ -106,7 +106,20 @@ final class PathFunctions {
     out.appendLong(valuesOrNone(row).isEmpty() ? 0 : 1);
   }
 
-  private List<String> valuesOrNone(int row) {
+  private static void appendAll(List<JsonItem> items, ColumnBuilder out) {
+    items.forEach(item -> append(item, out.elements()));
+    out.endArray();
+  }
+
+  private static void append(@Nullable JsonItem item, ColumnBuilder out) {
+    if (item == null) {
+      out.appendNull();
+    } else {
+      item.document().appendJson(item.start(), out);
+    }
+  }
+
+  private List<JsonItem> valuesOrNone(int row) {
     Found found = evaluate(row, true, false);
     return found.failed() ? List.of() : found.values();
   }
@@ -118,22 +131,22 @@ final class PathFunctions {
   /** Runs the path; if {@code anyOne}, a lax path stops at its first value. */
   private Found evaluate(int row, boolean silent, boolean anyOne) {
     JsonPath path = args.prepared(1, row, PathParser::parse);
-    JsonItem variables = JsonItem.of(args.count() > 2 ? args.string(2, row) : "{}");
+    JsonItem variables = args.count() > 2 ? JsonItem.of(args, 2, row) : JsonItem.EMPTY_OBJECT;
     if (!variables.isObject()) {
       throw Errors.invalidArgument("the variables of a JSON path are no JSON object");
     }
     PathEvaluation evaluation =
         new PathEvaluation(
-            JsonItem.of(args.string(0, row)),
+            JsonItem.of(args, 0, row),
             path.strict(),
             new PathEvaluation.Environment(
                 variables, zoned ? args.context().zone() : null, args.context()::checkCancelled));
-    List<String> values = new ArrayList<>();
+    List<JsonItem> values = new ArrayList<>();
     try {
       evaluation.run(
           path.expression(),
           item -> {
-            values.add(item.text());
+            values.add(item);
             HeapLimits.requireFew(values.size(), "values of the JSON path");
             return path.strict() || !anyOne;
           });

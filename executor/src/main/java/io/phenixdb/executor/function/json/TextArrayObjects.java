@@ -6,6 +6,8 @@ import io.phenixdb.executor.value.codec.ArrayText;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.ArrayShapes;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -55,6 +57,10 @@ final class TextArrayObjects {
   /** The elements of an array or of its text; if {@code pairs}, it may have two columns. */
   private static List<@Nullable String> elements(
       Arguments args, int argument, int row, boolean pairs) {
+    if (args.type(argument).component() instanceof DataType element
+        && element.kind() == TypeKind.VARCHAR) {
+      return args.strings(argument, row);
+    }
     String text =
         Objects.requireNonNull(
             ValueText.standard(

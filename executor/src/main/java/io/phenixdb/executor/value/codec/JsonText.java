@@ -95,34 +95,6 @@ public final class JsonText {
     return skipValue(position, 0);
   }
 
-  /** As {@link #skipValue} for a valid value, of which it only matches brackets and quotes. */
-  public int skipValid(int position) {
-    int i = position;
-    int depth = 0;
-    do {
-      switch (at(i)) {
-        case '"' -> i = closingQuote(i);
-        case '{', '[' -> depth++;
-        case '}', ']' -> depth--;
-        default -> {
-          if (depth == 0) {
-            return skipValue(position);
-          }
-        }
-      }
-      i++;
-    } while (depth > 0);
-    return i;
-  }
-
-  private int closingQuote(int opening) {
-    int i = opening + 1;
-    for (char next = at(i); next != '"'; next = at(i)) {
-      i += next == '\\' ? 2 : 1;
-    }
-    return i;
-  }
-
   private int skipValue(int position, int depth) {
     if (depth > MAX_DEPTH) {
       throw new DatabaseException(
@@ -204,13 +176,6 @@ public final class JsonText {
       i++;
     }
     return i + 1;
-  }
-
-  /** Whether the string between two positions has some characters. */
-  public boolean isString(int start, int end, String characters) {
-    return text.indexOf('\\', start, end) >= 0
-        ? string(start).equals(characters)
-        : end - start - 2 == characters.length() && text.startsWith(characters, start + 1);
   }
 
   /** The characters of the string that starts at a position, escapes resolved. */

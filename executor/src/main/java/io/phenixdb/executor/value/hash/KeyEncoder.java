@@ -1,12 +1,14 @@
 package io.phenixdb.executor.value.hash;
 
-import io.phenixdb.executor.value.codec.CanonicalJson;
+import io.phenixdb.executor.value.codec.JsonbParser;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.json.JsonKey;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -53,7 +55,7 @@ final class KeyEncoder {
         int start = bytes.start(row);
         int end = bytes.keyEnd(row);
         if (bytes.type().kind() == TypeKind.JSON) {
-          byte[] json = CanonicalJson.of(bytes.bytes(), start, end);
+          byte[] json = jsonKey(bytes, start, end);
           appendLength(json.length);
           ensure(json.length);
           System.arraycopy(json, 0, buffer, length, json.length);
@@ -89,6 +91,14 @@ final class KeyEncoder {
         }
       }
     }
+  }
+
+  private static byte[] jsonKey(BytesColumn json, int start, int end) {
+    if (json.type().equals(DataType.JSONB)) {
+      return JsonKey.of(json.bytes(), start, end);
+    }
+    byte[] jsonb = JsonbParser.parse(json.bytes(), start, end);
+    return JsonKey.of(jsonb, 0, jsonb.length);
   }
 
   private void appendLong(long value) {

@@ -4,22 +4,40 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.phenixdb.executor.value.codec.CanonicalJson;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.JsonbParser;
-import java.util.Arrays;
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
-/** Compares the readers of bytes with those of decoded text. */
+/** Compares the readers of bytes with Jackson, and with the parser of decoded text. */
 class JsonBytesTest {
   private static final long SEED = 11;
+  private static final ObjectMapper JACKSON = new ObjectMapper();
   private static final List<String> STRINGS =
       List.of(
-          "", "a", "b", "ab", "aa", "\\u0061", "é", "\\\\", "\\\"]", "},", "\\/", "\\n", "😀",
-          "\uffeea");
+          "",
+          "a",
+          "b",
+          "ab",
+          "aa",
+          "\\u0061",
+          "é",
+          "\\\\",
+          "\\\"]",
+          "},",
+          "\\/",
+          "\\n",
+          "😀",
+          "\uffeea",
+          "a longer text, [with] {brackets}",
+          "seven..\\\"\\\\",
+          "#!]#![#");
   private static final List<String> WORDS =
       List.of("null", "true", "false", "0", "-0", "-0.0", "-0.5", "1.50", "1e2", "12");
 
@@ -45,26 +63,27 @@ class JsonBytesTest {
   }
 
   @Test
-  void membersAndElementsAreThoseOfTheDecodedText() {
+  void membersAndElementsAreThoseThatJacksonFinds() throws IOException {
     for (int i = 0; i < 5_000; i++) {
       String json = value(3);
       byte[] bytes = ("1 " + json + "9").getBytes(UTF_8);
       JsonBytes document = new JsonBytes(bytes, 1, bytes.length - 1, false);
-      JsonItem item = JsonItem.of(json);
       assertEquals(json, document.json(document.root()));
-      if (item.isArray()) {
-        assertEquals(
-            item.elements().stream().map(JsonItem::text).toList(),
-            Arrays.stream(document.elements(document.root())).mapToObj(document::json).toList());
+      JsonNode tree = JACKSON.readTree(json);
+      if (tree.isArray()) {
+        int[] elements = document.elements(document.root());
+        assertEquals(tree.size(), elements.length, json);
+        for (int at = 0; at < elements.length; at++) {
+          assertEquals(tree.get(at), JACKSON.readTree(document.json(elements[at])), json);
+        }
       }
       for (String written : STRINGS) {
-        String name = new JsonText('"' + written + '"').string(0);
+        String name = JACKSON.readTree('"' + written + '"').textValue();
         byte[] utf8 = name.getBytes(UTF_8);
         int found = document.member(document.root(), utf8, 0, utf8.length);
-        JsonItem member = item.isObject() ? item.member(name) : null;
         assertEquals(
-            member == null ? null : member.text(),
-            found == JsonBytes.NONE ? null : document.json(found),
+            tree.get(name),
+            found == JsonBytes.NONE ? null : JACKSON.readTree(document.json(found)),
             json);
       }
     }

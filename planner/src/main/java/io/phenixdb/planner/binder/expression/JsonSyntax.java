@@ -5,6 +5,7 @@ import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Untyped;
+import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.StandardFunction;
 import io.phenixdb.planner.logical.type.JsonSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -91,9 +92,9 @@ final class JsonSyntax {
   }
 
   /** The document as text, and the path. */
-  private List<RexNode> documentAndPath(SqlCall call) {
+  private List<RexNode> documentAndPath(RexNode document, SqlCall call) {
     return new ArrayList<>(
-        Stream.of(document(call), binder.bind(call.<SqlNode>operand(1), scope))
+        Stream.of(document, binder.bind(call.<SqlNode>operand(1), scope))
             .map(operand -> coercion.convert(operand, DataType.VARCHAR))
             .toList());
   }
@@ -110,10 +111,15 @@ final class JsonSyntax {
   }
 
   private RexNode exists(SqlCall call) {
-    List<RexNode> operands = documentAndPath(call);
-    operands.add(make.text(call.operandCount() > 2 ? symbol(call.operand(2)) : "FALSE"));
-    return make.call(
-        StandardFunction.JSON_EXISTS_CLAUSES, make.type(DataType.BOOLEAN, true), operands);
+    RexNode document = document(call);
+    List<RexNode> operands = documentAndPath(document, call);
+    String onError = call.operandCount() > 2 ? symbol(call.operand(2)) : "FALSE";
+    RelDataType type = make.type(DataType.BOOLEAN, true);
+    if (onError.equals("FALSE") && Expressions.typeOf(document).kind() == TypeKind.JSON) {
+      return make.call(JsonFunction.JSON_EXISTS, type, List.of(document, operands.getLast()));
+    }
+    operands.add(make.text(onError));
+    return make.call(StandardFunction.JSON_EXISTS_CLAUSES, type, operands);
   }
 
   /** Operands after the path: [RETURNING type] [behavior [default] ON EMPTY] [... ON ERROR]. */
@@ -146,7 +152,7 @@ final class JsonSyntax {
       return coercion.cast(
           found(text ? "JSON_PATH_OUTPUT" : "JSON_PATH_SCALAR", call), type, true, call);
     }
-    List<RexNode> operands = documentAndPath(call);
+    List<RexNode> operands = documentAndPath(document(call), call);
     for (String event : List.of("EMPTY", "ERROR")) {
       operands.addAll(
           behaviors.getOrDefault(
@@ -157,7 +163,7 @@ final class JsonSyntax {
 
   /** Operands after the path: the wrapper, the behaviors ON EMPTY and ON ERROR [, a type]. */
   private RexNode query(SqlCall call) {
-    List<RexNode> operands = documentAndPath(call);
+    List<RexNode> operands = documentAndPath(document(call), call);
     for (String otherwise : QUERY_DEFAULTS) {
       String word =
           operands.size() < call.operandCount() ? symbol(call.operand(operands.size())) : "";

@@ -1,4 +1,4 @@
-package io.phenixdb.storage.index.key;
+package io.phenixdb.storage.column.json;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
@@ -8,22 +8,25 @@ import java.nio.charset.StandardCharsets;
  * The key of a JSONB value. Equal values have the same text but for their numbers, such as 1 and
  * 1.0. Stateless.
  */
-final class JsonKey {
+public final class JsonKey {
   private JsonKey() {}
 
   /** A text in UTF-8 with one spelling for each number. */
-  static byte[] of(byte[] json, int from, int to) {
+  public static byte[] of(byte[] json, int from, int to) {
     ByteArrayOutputStream key = new ByteArrayOutputStream(to - from);
     int copied = from;
     for (int at = from; at < to; ) {
       if (json[at] == '"') {
         at = endOfString(json, at + 1, to);
       } else if (json[at] == '-' || isDigit(json[at])) {
-        key.write(json, copied, at - copied);
-        copied = endOfNumber(json, at, to);
-        String number = new String(json, at, copied - at, StandardCharsets.US_ASCII);
-        key.writeBytes(normalized(number).getBytes(StandardCharsets.US_ASCII));
-        at = copied;
+        int end = endOfNumber(json, at, to);
+        if (!isNormalized(json, at, end)) {
+          key.write(json, copied, at - copied);
+          String number = new String(json, at, end - at, StandardCharsets.US_ASCII);
+          key.writeBytes(normalized(number).getBytes(StandardCharsets.US_ASCII));
+          copied = end;
+        }
+        at = end;
       } else {
         at++;
       }
@@ -50,6 +53,16 @@ final class JsonKey {
 
   private static boolean isDigit(byte character) {
     return character >= '0' && character <= '9';
+  }
+
+  /** Whether a number has no exponent, and no zero as its first or last digit. */
+  private static boolean isNormalized(byte[] json, int from, int to) {
+    for (int at = from; at < to; at++) {
+      if (json[at] == 'e' || json[at] == 'E') {
+        return false;
+      }
+    }
+    return json[to - 1] != '0' && json[json[from] == '-' ? from + 1 : from] != '0';
   }
 
   private static String normalized(String number) {
