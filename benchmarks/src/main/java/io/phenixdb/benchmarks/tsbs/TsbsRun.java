@@ -10,6 +10,10 @@ import io.phenixdb.benchmarks.measure.Summary;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.remote.ServerProcess;
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.storage.engine.HotMemory;
+import io.phenixdb.storage.engine.HotMemory.Overflow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +37,7 @@ public final class TsbsRun {
   private static final List<String> TIERS = List.of("HOT", "WARM", "COLD");
   private static final List<String> HEAP = List.of("-Xms6g", "-Xmx6g");
   private static final int MIN_ROUNDS = 3;
+  private static final long LITTLE_MEMORY_BYTES = 32 << 20;
   private static final String LOAD = "line protocol";
 
   /**
@@ -172,17 +177,21 @@ public final class TsbsRun {
     String own = Engine.PHENIX.title();
     Path directory = newFolder();
     double rate;
-    long bytes;
     try (DatabaseServer server = ServerProcess.phenix(directory, HEAP)) {
       rate = load.linesPerSecond(server);
       try (Connection connection = DriverManager.getConnection(server.url())) {
         SqlEngine.execute(connection, "CHECKPOINT");
       }
-      bytes = Folders.bytes(directory) - Folders.bytes(directory.resolve("data/wal"));
     }
+    Path data = directory.resolve("data");
+    moveKeysToFiles(data);
+    long bytes = Folders.bytes(data) - Folders.bytes(data.resolve("wal"));
+    long keyBytes = Files.exists(data.resolve("keys")) ? Folders.bytes(data.resolve("keys")) : 0;
     List<Measurement> results = new ArrayList<>();
     results.add(Measurement.single(LOAD, own, rate, "rows/s"));
     results.add(Measurement.single("size of a line", own, (double) bytes / load.lines(), "bytes"));
+    results.add(
+        Measurement.single("size of a line's key", own, (double) keyBytes / load.lines(), "bytes"));
     if (options.peers()) {
       try (DatabaseServer quest = QuestServer.start(newFolder(), folder)) {
         double peer = load.linesPerSecond(quest);
@@ -197,5 +206,15 @@ public final class TsbsRun {
               .withGoal(Goal.atMost(1.2)));
     }
     return results;
+  }
+
+  /**
+   * Opens a database with so little memory that its keys go to files, as those of a large one do.
+   */
+  private static void moveKeysToFiles(Path data) {
+    DatabaseOptions usual = DatabaseOptions.at(data);
+    HotMemory little = new HotMemory(LITTLE_MEMORY_BYTES, Overflow.FREEZE);
+    EmbeddedDatabase.open(new DatabaseOptions(usual.storage().with(little), usual.memoryBytes()))
+        .close();
   }
 }

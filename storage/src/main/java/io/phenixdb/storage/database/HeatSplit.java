@@ -161,7 +161,7 @@ final class HeatSplit {
     private void flush() throws IOException {
       SegmentDraft into = draft;
       if (into == null) {
-        into = new SegmentDraft(depot, table, placement, 0, false);
+        into = new SegmentDraft(depot, table, placement, 0);
         draft = into;
       }
       ColumnVector[] columns =

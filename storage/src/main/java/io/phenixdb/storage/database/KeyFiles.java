@@ -20,6 +20,7 @@ import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class KeyFiles implements SavedKeys {
   private static final String FOLDER = "keys";
   private static final String LIST = "keys.json";
   private static final String ENDING = ".run";
-  private static final long FORMAT_VERSION = 2;
+  private static final long FORMAT_VERSION = 3;
   private static final int CHUNK_BYTES = 1 << 20;
 
   private final Encryption encryption;
@@ -90,7 +91,7 @@ final class KeyFiles implements SavedKeys {
   }
 
   /** A file of keys. */
-  record RunFile(String file, long entries, long sizeBytes, long crc32c) {}
+  record RunFile(String file, MappedRun.Layout layout, long sizeBytes, long crc32c) {}
 
   /**
    * The files of a database.
@@ -188,7 +189,7 @@ final class KeyFiles implements SavedKeys {
           LOGGER.warn("keys are sorted again, {} is damaged", folder.resolve(file.file));
           return KeyRuns.NONE;
         }
-        MappedRun run = new MappedRun(content, file.entries);
+        MappedRun run = new MappedRun(content, file.layout);
         mappings.add(file.file, mapping, run, user);
         runs.add(run);
         files.put(run, file);
@@ -321,7 +322,8 @@ final class KeyFiles implements SavedKeys {
     to.delete(folder.resolve(name));
     try (DiskFile out = to.create(folder.resolve(name))) {
       for (long from = 0; from < run.fileBytes(); from += CHUNK_BYTES) {
-        int length = run.copyTo(chunk, from);
+        int length = (int) Math.min(CHUNK_BYTES, run.fileBytes() - from);
+        MemorySegment.copy(run.content(), ValueLayout.JAVA_BYTE, from, chunk, 0, length);
         crc.update(chunk, 0, length);
         out.write(from, chunk, 0, length);
         if ((from + length) % ScratchFiles.SYNC_BYTES == 0) {
@@ -329,7 +331,7 @@ final class KeyFiles implements SavedKeys {
         }
       }
     }
-    return new RunFile(name, run.entries(), run.fileBytes(), crc.getValue());
+    return new RunFile(name, run.layout(), run.fileBytes(), crc.getValue());
   }
 
   /** Deletes the files that are neither listed nor mapped. After a failure, a later call does. */

@@ -36,21 +36,15 @@ final class SegmentDraft implements AutoCloseable {
    * Begins a segment.
    *
    * @param keptBytes how many bytes of its first rows go to the cache
-   * @param clustered whether row ids may descend from one block to the next
    */
-  SegmentDraft(
-      SegmentStores depot,
-      TableDefinition table,
-      Placement placement,
-      long keptBytes,
-      boolean clustered)
+  SegmentDraft(SegmentStores depot, TableDefinition table, Placement placement, long keptBytes)
       throws IOException {
     ColumnSelection all = ColumnSelection.all(table);
     this.depot = depot;
     this.table = table;
     this.placement = placement;
     this.keptBytes = keptBytes;
-    this.writer = depot.writer(table, all.ids(), all.types(), placement.tier(), clustered);
+    this.writer = depot.writer(table, all.ids(), all.types(), placement.tier());
   }
 
   /** Adds a block. */

@@ -72,7 +72,7 @@ final class SegmentRewrite {
     int blockBytes =
         placement.tier() == Tier.COLD ? (clustered ? 2 : 1) * COLD_BLOCK_BYTES : Batch.TARGET_BYTES;
     int from = start;
-    try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept, clustered)) {
+    try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept)) {
       while (from < end && !draft.isFull()) {
         int to =
             clustered

@@ -20,6 +20,7 @@ import io.phenixdb.storage.table.segment.BlockCache;
 import io.phenixdb.storage.table.segment.Segment;
 import io.phenixdb.storage.table.segment.SegmentFooters;
 import io.phenixdb.storage.table.segment.SegmentWriter;
+import io.phenixdb.storage.table.segment.SeriesColumn;
 import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.MemoryObjectStore;
 import io.phenixdb.storage.tier.ObjectStore;
@@ -232,8 +233,7 @@ final class SegmentStores {
   }
 
   /** Begins a segment; the caller closes the writer. */
-  SegmentWriter writer(
-      TableDefinition table, int[] columnIds, DataType[] types, Tier tier, boolean clustered)
+  SegmentWriter writer(TableDefinition table, int[] columnIds, DataType[] types, Tier tier)
       throws IOException {
     NewFile home = directory;
     String name = "/segment-" + nextTemporary.getAndIncrement() + ".tmp";
@@ -244,7 +244,8 @@ final class SegmentStores {
                 home.disk(),
                 // Not elsewhere: the folder tells which key it is encrypted with.
                 home.path().resolve(folder("tables", table.name(), table.id()) + name));
-    return new SegmentWriter(table.id(), columnIds, types, tier == Tier.COLD, temporary, clustered);
+    return new SegmentWriter(
+        table.id(), columnIds, types, tier == Tier.COLD, temporary, SeriesColumn.of(table));
   }
 
   /** Stores a finished segment, verifies what was stored, and opens it. */

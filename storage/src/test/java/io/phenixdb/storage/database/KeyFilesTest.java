@@ -285,17 +285,18 @@ class KeyFilesTest {
         .below();
   }
 
-  /** The releases 835ff1d5 and 0cf23f79 wrote version 1, whose runs are sorted by hashes. */
-  @Test
-  void filesOfTheFirstVersionAreReplaced() throws IOException {
+  /** The runs of version 1 are sorted by hashes, and those of version 2 are not packed. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void filesOfOlderVersionsAreReplaced(int version) throws IOException {
     Path path = loaded("db");
     Path list = path.resolve("keys").resolve("keys.json");
     String current = Files.readString(list);
     String older =
         current
-            .replace("\"formatVersion\": 2", "\"formatVersion\": 1")
-            .replace("\"runs\"", "\"maxKey\": 0, \"runs\"");
-    assertTrue(older.contains("\"formatVersion\": 1"), older);
+            .replace("\"formatVersion\": 3", "\"formatVersion\": " + version)
+            .replace("\"runs\"", version == 1 ? "\"maxKey\": 0, \"runs\"" : "\"runs\"");
+    assertTrue(older.contains("\"formatVersion\": " + version), older);
     Files.writeString(list, older);
     for (Path file : files(path)) {
       Files.write(file, new byte[(int) Files.size(file)]);
@@ -303,7 +304,7 @@ class KeyFilesTest {
     try (StorageEngine engine = open(path)) {
       check(engine);
     }
-    assertTrue(Files.readString(list).contains("\"formatVersion\": 2"));
+    assertTrue(Files.readString(list).contains("\"formatVersion\": 3"));
   }
 
   /** Up to release fa9bea57, JSONB had the keys of its text. */

@@ -27,7 +27,7 @@ class SegmentDraftTest {
     SegmentStores stores =
         SegmentStores.inMemory(
             new MemoryObjectStore(), new MemoryObjectStore(), HotBudget.unlimited(), () -> 0);
-    try (SegmentDraft draft = new SegmentDraft(stores, table, hot, 2 * blockBytes + 1, false)) {
+    try (SegmentDraft draft = new SegmentDraft(stores, table, hot, 2 * blockBytes + 1)) {
       for (int number = 0; number < 3; number++) {
         draft.add(block(number));
       }

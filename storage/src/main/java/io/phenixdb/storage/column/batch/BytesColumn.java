@@ -112,13 +112,19 @@ public final class BytesColumn extends ColumnVector {
    * rows copy no bytes, but keep all values in memory. The column has at least one row.
    */
   public BytesColumn pinned() {
+    Coded all = Objects.requireNonNull(withDictionary().coded);
+    return pinned(type, all.dictionary, all.codes, nulls, size);
+  }
+
+  /** The same values with a dictionary. The column has at least one row. */
+  public BytesColumn withDictionary() {
     if (coded != null) {
-      return pinned(type, coded.dictionary, coded.codes, nulls, size);
+      return this;
     }
     int[] codes = new int[size];
     Arrays.setAll(codes, row -> isNull(row) ? 0 : row);
     BytesColumn values = new BytesColumn(type, flat(), null, null, size);
-    return pinned(type, values, codes, nulls, size);
+    return coded(type, values, codes, nulls, size);
   }
 
   /** Like {@link #coded}, and rows that are gathered from it keep the dictionary. */

@@ -41,18 +41,9 @@ public final class BlockCodec {
    * @param heavy whether bytes count more than time: the cold tier
    */
   public static byte[] encode(ColumnVector column, boolean heavy) {
-    return encode(column, heavy, true);
-  }
-
-  /**
-   * The same for either version of the format.
-   *
-   * @param omitsNullVectors whether NULL vectors take no space, as from segment version 5 on
-   */
-  public static byte[] encode(ColumnVector column, boolean heavy, boolean omitsNullVectors) {
     ByteWriter out = new ByteWriter(1024);
     out.putByte(0);
-    encodeRaw(column, omitsNullVectors, out);
+    encodeRaw(column, true, out);
     int rawBytes = out.size() - 1;
     if (heavy && rawBytes > 64) {
       byte[] packed = compress(Arrays.copyOfRange(out.array(), 1, out.size()));

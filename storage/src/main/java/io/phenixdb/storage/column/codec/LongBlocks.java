@@ -40,23 +40,37 @@ final class LongBlocks {
           && writeRuns(values, count, runs, frame, depth, out)) {
         return;
       }
-      if (depth == 0 && count > 2 && mayHaveSmallSteps(values, count, frame)) {
-        long[] differences = new long[count - 1];
-        for (int i = 0; i < differences.length; i++) {
-          differences[i] = values[i + 1] - values[i];
-        }
-        if (NumberFrame.of(differences, count - 1).bytes() + 9 < frame.bytes()) {
-          out.putByte(DIFFERENCES);
-          out.putLong(values[0]);
-          write(differences, count - 1, depth + 1, out);
-          return;
-        }
+      if (depth == 0
+          && count > 2
+          && mayHaveSmallSteps(values, count, frame)
+          && writeDifferences(values, count, frame, out)) {
+        return;
       }
     }
     writeFrame(values, count, frame, out);
   }
 
-  /** Whether a sample of the differences between neighbours is narrower than the frame. */
+  /** Writes the differences between neighbours, unless the frame is shorter. */
+  private static boolean writeDifferences(
+      long[] values, int count, NumberFrame frame, ByteWriter out) {
+    long[] differences = new long[count - 1];
+    for (int i = 0; i < differences.length; i++) {
+      differences[i] = values[i + 1] - values[i];
+    }
+    int start = out.size();
+    out.putByte(DIFFERENCES);
+    out.putLong(values[0]);
+    write(differences, count - 1, 1, out);
+    if (out.size() - start < frame.bytes()) {
+      return true;
+    }
+    out.truncate(start);
+    return false;
+  }
+
+  /**
+   * Whether a sample of the differences between neighbours has runs, or is narrower than the frame.
+   */
   private static boolean mayHaveSmallSteps(long[] values, int count, NumberFrame frame) {
     if (count <= 2 * SAMPLED_STEPS) {
       return true;
@@ -67,7 +81,8 @@ final class LongBlocks {
       int at = i / STEPS_IN_A_ROW * distance + i % STEPS_IN_A_ROW;
       steps[i] = values[at + 1] - values[at];
     }
-    return (long) NumberFrame.of(steps, steps.length).bits() * count / Byte.SIZE < frame.bytes();
+    return hasRuns(steps, steps.length)
+        || (long) NumberFrame.of(steps, steps.length).bits() * count / Byte.SIZE < frame.bytes();
   }
 
   private static void writeFrame(long[] values, int count, NumberFrame frame, ByteWriter out) {

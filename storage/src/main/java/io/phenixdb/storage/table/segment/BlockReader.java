@@ -1,8 +1,10 @@
 package io.phenixdb.storage.table.segment;
 
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.codec.BlockCodec;
 import io.phenixdb.storage.column.codec.ByteReader;
@@ -16,6 +18,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
 import io.phenixdb.storage.tier.ObjectStore;
+import io.phenixdb.storage.tier.ObjectStore.Span;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
@@ -34,6 +37,9 @@ final class BlockReader {
   private final SegmentFooter footer;
   private final Consumer<DatabaseException> repair;
 
+  /** The decoded labels of the series table, by the positions of their columns. */
+  private final BlockCache.Slots labels;
+
   /** By the file offset of a part. */
   private final Map<Long, ValueSizes> valueSizes = new ConcurrentHashMap<>();
 
@@ -43,7 +49,12 @@ final class BlockReader {
    * @param repair is notified of a failure; returns when it is worth reading again, else throws
    */
   BlockReader(
-      ObjectStore store, String name, SegmentFooter footer, Consumer<DatabaseException> repair) {
+      ObjectStore store,
+      String name,
+      SegmentFooter footer,
+      BlockCache.Slots labels,
+      Consumer<DatabaseException> repair) {
+    this.labels = labels;
     this.repair = repair;
     this.store = store;
     this.name = name;
@@ -81,7 +92,9 @@ final class BlockReader {
   /** The name of a column's codec. */
   String codec(int block, int position) {
     BlockPart part = part(block, position);
-    return BlockCodec.codec(bytes(part), type(position), rows(block), place(part));
+    return label(block, position) != null
+        ? "series"
+        : BlockCodec.codec(bytes(part), type(position), rows(block), place(part));
   }
 
   /** A column of all rows. */
@@ -91,22 +104,56 @@ final class BlockReader {
 
   private ColumnVector decodeAll(int block, int position) {
     BlockPart part = part(block, position);
+    if (label(block, position) instanceof SeriesTable.Label label) {
+      return labelled(label, decodeAll(block, footer.series().numbersPosition()));
+    }
     return BlockCodec.decode(verified(part, position), type(position), rows(block), place(part));
   }
 
-  private ByteBuffer verified(BlockPart part, int position) {
-    ByteBuffer bytes = bytes(part);
-    if (isDamaged(part, bytes) && store.dropCopies(name)) {
-      bytes = bytes(part);
-    }
-    if (isDamaged(part, bytes)) {
-      throw damaged(part, "a block of column " + position + " has another checksum");
-    }
-    return bytes;
+  /** The label that has the values of a column in a block, or null if the block has them. */
+  SeriesTable.@Nullable Label label(int block, int position) {
+    return footer.series().of(position, part(block, position));
   }
 
-  private static boolean isDamaged(BlockPart part, ByteBuffer bytes) {
-    return Crc32c.of(bytes.duplicate()) != part.crc32c();
+  /** The values of a label for some series numbers. */
+  private ColumnVector labelled(SeriesTable.Label label, ColumnVector numbers) {
+    int[] series = new int[numbers.size()];
+    for (int row = 0; row < series.length; row++) {
+      long number = ((LongColumn) numbers).get(row);
+      if (number < 0 || number >= label.series()) {
+        throw damaged(
+            store.location(name), label.span().offsetBytes(), "series " + number + " is missing");
+      }
+      series[row] = (int) number;
+    }
+    return labels.get(label.position(), () -> decode(label)).gather(series, series.length);
+  }
+
+  /** The values of all series. They have a dictionary, which the blocks then share. */
+  BytesColumn decode(SeriesTable.Label label) {
+    DataType type = type(label.position());
+    ByteBuffer bytes = verified(label.span(), label.crc32c(), label.position());
+    Place place = new Place(store, name, label.span().offsetBytes());
+    return ((BytesColumn) BlockCodec.decode(bytes, type, label.series(), place)).withDictionary();
+  }
+
+  private ByteBuffer verified(BlockPart part, int position) {
+    return verified(part.span(), part.crc32c(), position);
+  }
+
+  private ByteBuffer verified(Span span, int crc32c, int position) {
+    ByteBuffer bytes = store.getRange(name, span.offsetBytes(), span.lengthBytes());
+    if (Crc32c.of(bytes.duplicate()) == crc32c) {
+      return bytes;
+    }
+    if (store.dropCopies(name)) {
+      bytes = store.getRange(name, span.offsetBytes(), span.lengthBytes());
+    }
+    if (Crc32c.of(bytes.duplicate()) != crc32c) {
+      String what = "a block of column " + position + " has another checksum";
+      throw damaged(store.location(name), span.offsetBytes(), what);
+    }
+    return bytes;
   }
 
   /** A column of some rows: reads and verifies only those pages that tell their values. */
@@ -115,6 +162,9 @@ final class BlockReader {
   }
 
   private ColumnVector decodeSome(int block, int position, int[] rows, int count) {
+    if (label(block, position) instanceof SeriesTable.Label label) {
+      return labelled(label, decodeSome(block, footer.series().numbersPosition(), rows, count));
+    }
     BlockPart part = part(block, position);
     CheckedBytes in = checked(part, position);
     EncodedColumn encoded =
@@ -147,6 +197,10 @@ final class BlockReader {
   IntUnaryOperator valueSizes(int block, int position, @Nullable Supplier<ColumnVector> decoded) {
     BlockPart part = part(block, position);
     int rows = rows(block);
+    if (label(block, position) instanceof SeriesTable.Label label) {
+      int meanBytes = label.span().lengthBytes() / label.series();
+      return _ -> meanBytes;
+    }
     if (part.zone().min() != null || part.zone().nullCount() == rows) {
       int meanBytes =
           type(position).layout() == Layout.VECTOR
@@ -213,10 +267,12 @@ final class BlockReader {
     return verified;
   }
 
-  /** Verifies the checksums of a column's pages, which {@link #decode(int, int)} does not need. */
+  /** Verifies the checksums of a part that {@link #decode(int, int)} may not need. */
   void verifyPages(int block, int position) {
     BlockPart part = part(block, position);
-    if (hasPages(part)) {
+    if (!hasPages(part)) {
+      var _ = verified(part, position);
+    } else {
       verify(part, bytes(part), checksums(part), 0, part.lengthBytes());
     }
   }

@@ -30,7 +30,6 @@ final class PathWriter {
   private static final int MAX_BYTES_PER_ROW = 48;
 
   private final List<SegmentColumn> columns;
-  private final int firstPosition;
   private final PartWriter writer;
   private final Map<Key, StoredPath> paths = new LinkedHashMap<>();
 
@@ -44,7 +43,6 @@ final class PathWriter {
   /** A writer that appends the columns of new paths to those of a segment. */
   PathWriter(List<SegmentColumn> columns, PartWriter writer) {
     this.columns = columns;
-    this.firstPosition = columns.size();
     this.writer = writer;
   }
 
@@ -52,7 +50,7 @@ final class PathWriter {
   void add(ColumnVector[] values, int rows, List<BlockPart> parts) throws IOException {
     Map<Integer, Shredded> byNumber = new HashMap<>();
     for (int i = 0; i < values.length; i++) {
-      SegmentColumn column = columns.get(firstPosition - values.length + i);
+      SegmentColumn column = columns.get(SegmentFooter.FIRST_POSITION + i);
       if (column.type().equals(DataType.JSONB)) {
         for (Shredded shredded : Shredder.shred((BytesColumn) values[i])) {
           if (isSmall(shredded.values()) && path(column, shredded) instanceof StoredPath path) {

@@ -54,6 +54,7 @@ public final class Segment {
   private final @Nullable SortedSearch[] searches;
   private final SegmentTombstones ends;
   private final BlockCache.Slots cached;
+  private final BlockCache.Slots cachedLabels;
   private final SegmentReads reads;
   private final Consumer<DatabaseException> repair;
   private volatile boolean released;
@@ -110,7 +111,8 @@ public final class Segment {
     this.store = store;
     this.footer = known.find(name) instanceof SegmentFooter found ? found : readableFooter();
     this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArray();
-    this.reader = new BlockReader(store, name, footer, this::repair);
+    this.cachedLabels = cache.slots(tableId(), Math.max(0, footer.series().numbersPosition()));
+    this.reader = new BlockReader(store, name, footer, cachedLabels, this::repair);
     this.starts = starts(footer.blocks());
     this.searches = searches();
     int[] blockRows = footer.blocks().stream().mapToInt(Block::rows).toArray();
@@ -342,10 +344,10 @@ public final class Segment {
     return position(columnId) >= 0;
   }
 
-  /** Whether it stores no other columns than these, besides row ids, timestamps and paths. */
+  /** Whether it stores no other columns than these, besides those that are not the table's. */
   public boolean hasOnly(int[] wantedIds) {
     return Arrays.stream(wantedIds).filter(this::has).count()
-        == columnIds.length - 2 - 2L * paths().size();
+        == Arrays.stream(columnIds).filter(id -> id >= 0).count() - 2L * paths().size();
   }
 
   /** The paths of JSONB columns that some of its blocks keep as columns. */
@@ -380,6 +382,9 @@ public final class Segment {
   /** Encoded bytes of a column in a block, 0 when the segment is older than the column. */
   public int encodedBytes(int block, int columnId) {
     int position = position(columnId);
+    if (position >= 0 && reader.label(block, position) instanceof SeriesTable.Label label) {
+      return Math.ceilDiv(label.span().lengthBytes(), blockCount());
+    }
     return position < 0 ? 0 : footer.blocks().get(block).parts().get(position).lengthBytes();
   }
 
@@ -580,6 +585,7 @@ public final class Segment {
   public void release() {
     released = true;
     cached.release();
+    cachedLabels.release();
     reads.release();
   }
 
@@ -625,8 +631,17 @@ public final class Segment {
   }
 
   private void addMissing(int block, int position, List<Span> spans) {
-    if (!cached.holds(slot(block, position))) {
-      spans.add(footer.blocks().get(block).parts().get(position).span());
+    if (cached.holds(slot(block, position))) {
+      return;
+    }
+    List<BlockPart> parts = footer.blocks().get(block).parts();
+    if (reader.label(block, position) instanceof SeriesTable.Label label) {
+      spans.add(parts.get(footer.series().numbersPosition()).span());
+      if (!cachedLabels.holds(position)) {
+        spans.add(label.span());
+      }
+    } else {
+      spans.add(parts.get(position).span());
     }
   }
 
@@ -648,6 +663,9 @@ public final class Segment {
    */
   public long verify() {
     long verified = 0;
+    for (SeriesTable.Label label : footer.series().labels()) {
+      var _ = reader.repairing(() -> reader.decode(label));
+    }
     for (int block = 0; block < blockCount(); block++) {
       long lastRowId = 0;
       fetchAhead(footer.blocks().get(block).parts().stream().map(BlockPart::span).toList());

@@ -21,6 +21,7 @@ import java.util.List;
  * @param pagesAt where the {@link PageChecksums} of all parts are, one behind the other, or {@link
  *     #NO_PAGES}
  * @param sorted the columns that ascend through the segment; none in version 1
+ * @param series the texts that are stored once for each time series
  * @param paths of JSONB columns, whose values are in the last columns
  */
 record SegmentFooter(
@@ -29,6 +30,7 @@ record SegmentFooter(
     long pagesAt,
     List<Block> blocks,
     List<SortedColumn> sorted,
+    SeriesTable series,
     List<StoredPath> paths) {
   /** Column id of the row ids. */
   static final int ROW_ID = -1;
@@ -36,17 +38,12 @@ record SegmentFooter(
   /** Column id of the begin timestamps. */
   static final int BEGIN = -2;
 
+  /** The position of the table's first column, which follows these two. */
+  static final int FIRST_POSITION = 2;
+
   static final int MAGIC = 0x47535850;
   static final int END_MAGIC = 0x45535850;
-  static final int FORMAT_VERSION = 6;
-
-  /**
-   * The version of a segment whose row ids ascend through all blocks; in version 6 they need not.
-   */
-  static final int FIFTH_VERSION = 5;
-
-  /** The version of a segment that omits no NULL vectors, which came with version 5. */
-  static final int FOURTH_VERSION = 4;
+  static final int FORMAT_VERSION = 7;
 
   static final int HEADER_BYTES = 16;
 
@@ -110,10 +107,10 @@ record SegmentFooter(
   }
 
   /** The header of a segment file. */
-  static byte[] header(long tableId, boolean omitsNullVectors, boolean clustered) {
+  static byte[] header(long tableId) {
     ByteWriter out = new ByteWriter(HEADER_BYTES);
     out.putInt(MAGIC);
-    out.putInt(clustered ? FORMAT_VERSION : omitsNullVectors ? FIFTH_VERSION : FOURTH_VERSION);
+    out.putInt(FORMAT_VERSION);
     out.putLong(tableId);
     return out.toByteArray();
   }
@@ -146,6 +143,7 @@ record SegmentFooter(
     for (SortedColumn column : sorted) {
       column.write(out);
     }
+    series.write(out);
     StoredPath.write(paths, out);
     int length = out.size();
     out.putInt(length);
@@ -205,8 +203,9 @@ record SegmentFooter(
     for (int i = 0; i < sortedCount; i++) {
       sorted.add(SortedColumn.read(in, width));
     }
+    SeriesTable series = SeriesTable.read(in, columns, fileBytes);
     return new SegmentFooter(
-        tableId, columns, pagesAt, blocks, sorted, StoredPath.read(in, columns));
+        tableId, columns, pagesAt, blocks, sorted, series, StoredPath.read(in, columns));
   }
 
   private static Block readBlock(

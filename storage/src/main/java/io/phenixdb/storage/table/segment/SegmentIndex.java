@@ -21,7 +21,9 @@ final class SegmentIndex {
     for (Block block : footer.blocks()) {
       for (int position = 0; position < footer.columns().size(); position++) {
         Span span = block.parts().get(position).span();
-        if (position < 2 || columnIds.contains(footer.columns().get(position).id())) {
+        if (position < 2
+            || position == footer.series().numbersPosition()
+            || columnIds.contains(footer.columns().get(position).id())) {
           append(spans, span);
         }
         end = Math.max(end, span.endBytes());

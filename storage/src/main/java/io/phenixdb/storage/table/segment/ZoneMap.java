@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param min in {@code order}; null without {@code max}
  */
 public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nullable Object max) {
-  private static final int MAX_BOUND_BYTES = 256;
+  static final int MAX_BOUND_BYTES = 256;
   private static final int NONE = 0;
   private static final int LONGS = 1;
   private static final int DOUBLES = 2;

@@ -194,6 +194,15 @@ class BlockCodecTest {
     };
   }
 
+  /** A block as segments before version 5 have it. */
+  private static byte[] withNullVectors(VectorColumn column) {
+    ByteWriter out = new ByteWriter(16);
+    out.putByte(0);
+    ColumnCodec.writeNulls(column.nulls(), column.size(), out);
+    VectorBlocks.write(column, false, out);
+    return out.toByteArray();
+  }
+
   @Test
   void nullVectorsTakeNoSpaceAndSingleVectorsAreFound() {
     for (int shape = 0; shape < 4; shape++) {
@@ -204,7 +213,7 @@ class BlockCodecTest {
       ByteWriter log = new ByteWriter(16);
       ColumnCodec.writePacked(column, log);
       assertTrue(block.length <= mostBytes && log.size() <= mostBytes);
-      for (byte[] bytes : List.of(block, BlockCodec.encode(column, false, false))) {
+      for (byte[] bytes : List.of(block, withNullVectors(column))) {
         assertVectors(
             column, EncodedVectors.ofBlock(new ByteReader(bytes, "test"), VECTOR, 1000), bytes);
         assertSame(column, BlockCodec.decode(ByteBuffer.wrap(bytes), VECTOR, 1000, "test"));

@@ -59,7 +59,7 @@ class SegmentFormatTest {
     byte[] bytes = segment();
     ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     assertEquals(0x47535850, in.getInt());
-    assertEquals(4, in.getInt());
+    assertEquals(7, in.getInt());
     assertEquals(0x1234, in.getLong());
 
     int trailer = bytes.length - 12;

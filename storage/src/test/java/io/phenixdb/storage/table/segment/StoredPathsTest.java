@@ -80,7 +80,7 @@ class StoredPathsTest {
                 documents(
                     Arrays.asList("{\"a\": 1.5}", "{\"a\": -2}", "{\"a\": null}", "{}", null)),
                 documents(List.of("{\"o\": {\"b\": \"x\\n\"}}", "{\"o\": {\"b\": [1]}}"))));
-    assertEquals(4, file[4], "earlier releases read it");
+    assertEquals(7, file[4]);
     assertEquals(
         List.of(-1, -2, COLUMN, 0x7fffffff, 0x7ffffffe, 0x7ffffffd, 0x7ffffffc),
         footer(file).columns().stream().map(SegmentFooter.SegmentColumn::id).toList());
