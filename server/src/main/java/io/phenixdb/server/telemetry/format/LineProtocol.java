@@ -201,7 +201,7 @@ public final class LineProtocol {
       int end = scanner.valueEnd(field);
       ValueKind kind = LineValues.kind(body, start, end);
       Measurement.Key key = measurement.key(field, scanner.nameStart(field), start - 1, kind);
-      LineValues.add(body, start, end, key.column());
+      LineValues.add(body, start, end, kind, key.column());
     }
   }
 }

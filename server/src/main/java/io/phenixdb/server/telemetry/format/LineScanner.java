@@ -1,6 +1,9 @@
 package io.phenixdb.server.telemetry.format;
 
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -19,6 +22,9 @@ final class LineScanner {
 
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
   private static final int EXCERPT_BYTES = 100;
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long EACH_BYTE = 0x0101010101010101L;
 
   private final byte[] body;
   private int position;
@@ -72,9 +78,9 @@ final class LineScanner {
   }
 
   private int scanSeriesAndFields() {
-    int at = start;
+    int at = skipAbove(' ', start);
     while (at < body.length && body[at] != '\n' && (body[at] != ' ' || body[at - 1] == '\\')) {
-      at++;
+      at = skipAbove(' ', at + 1);
     }
     seriesEnd = at;
     fieldCount = 0;
@@ -90,9 +96,9 @@ final class LineScanner {
   }
 
   private int scanField(int nameStart) {
-    int at = nameStart;
+    int at = skipAbove('=', nameStart);
     while (at < body.length && !endsName(at)) {
-      at++;
+      at = skipAbove('=', at + 1);
     }
     int valueStart = NO_VALUE;
     if (at < body.length && body[at] == '=') {
@@ -110,6 +116,19 @@ final class LineScanner {
       fields[3 * fieldCount + 2] = at;
     }
     fieldCount++;
+    return at;
+  }
+
+  /** Skips bytes that are greater than a character, eight at a time. It may stop early. */
+  private int skipAbove(char character, int from) {
+    int at = from;
+    for (; at <= body.length - Long.BYTES; at += Long.BYTES) {
+      long word = (long) LONGS.get(body, at);
+      long notAbove = (word - (character + 1) * EACH_BYTE) & ~word & 0x80 * EACH_BYTE;
+      if (notAbove != 0) {
+        return at + Long.numberOfTrailingZeros(notAbove) / Byte.SIZE;
+      }
+    }
     return at;
   }
 

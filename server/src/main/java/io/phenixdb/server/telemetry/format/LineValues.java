@@ -35,10 +35,10 @@ final class LineValues {
     };
   }
 
-  /** Gives a value to the current row of a column. */
-  static void add(byte[] body, int start, int end, ColumnValues column) {
+  /** Gives a value of a {@link #kind} to the current row of a column. */
+  static void add(byte[] body, int start, int end, ValueKind kind, ColumnValues column) {
     try {
-      switch (kind(body, start, end)) {
+      switch (kind) {
         case STRING -> column.addString(LineText.string(body, start, end));
         case BOOLEAN -> column.addBoolean(bool(body, start, end));
         case INTEGER -> column.addInteger(integer(body, start, end - 1));

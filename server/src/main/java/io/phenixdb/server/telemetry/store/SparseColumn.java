@@ -23,6 +23,7 @@ final class SparseColumn {
   private long[] numbers = new long[0];
   private byte[][] strings = new byte[0][];
   private int size;
+  private int lastRow = -1;
 
   /**
    * Consecutive rows that become one batch.
@@ -44,12 +45,14 @@ final class SparseColumn {
   void add(int row, long value) {
     makeRoom();
     rows[size] = row;
+    lastRow = row;
     numbers[size++] = value;
   }
 
   void add(int row, byte[] value) {
     makeRoom();
     rows[size] = row;
+    lastRow = row;
     strings[size++] = value;
   }
 
@@ -74,17 +77,23 @@ final class SparseColumn {
 
   /** The last row that has a value, or -1. */
   int lastRow() {
-    return size == 0 ? -1 : rows[size - 1];
+    return lastRow;
   }
 
   void removeLast() {
     size--;
+    lastRow = size == 0 ? -1 : rows[size - 1];
   }
 
   /** The values of a page, with NULL where there is none. */
   ColumnVector vector(Page page) {
     int first = firstEntry(page.from());
     int end = firstEntry(page.from() + page.places().length);
+    if (type.layout() == Layout.LONG
+        && end - first == page.size()
+        && page.size() == page.places().length) {
+      return new LongColumn(type, Arrays.copyOfRange(numbers, first, end), null, page.size());
+    }
     int[] entries = new int[page.size()];
     Arrays.fill(entries, -1);
     for (int entry = first; entry < end; entry++) {
