@@ -94,8 +94,10 @@ public final class SegmentWriter implements AutoCloseable {
     parts.add(part(new LongColumn(DataType.BIGINT, begins, null, rows)));
     ColumnVector numbers = series == null ? null : series.add(values, rows);
     for (int i = 0; i < values.length; i++) {
-      boolean isLabel = series != null && series.hasLastBlock(i);
-      parts.add(isLabel ? part(values[i], new byte[] {SeriesTable.REFERENCE}) : part(values[i]));
+      parts.add(
+          series != null && series.hasLastBlock(i)
+              ? part(new byte[] {SeriesTable.REFERENCE}, ZoneMap.of(values[i], series.firstRows()))
+              : part(values[i]));
       detectors.get(i).add(values[i]);
     }
     if (numbers != null) {
@@ -108,17 +110,16 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   private BlockPart part(ColumnVector column) throws IOException {
-    return part(column, BlockCodec.encode(column, heavy));
+    return part(BlockCodec.encode(column, heavy), ZoneMap.of(column));
   }
 
-  private BlockPart part(ColumnVector column, byte[] bytes) throws IOException {
+  private BlockPart part(byte[] bytes, ZoneMap zone) throws IOException {
     BulkWork.pace();
     long offset = out.sizeBytes();
     int pagesBytes = pages.size();
     out.write(bytes);
     PageChecksums.write(bytes, pages);
-    return new BlockPart(
-        offset, bytes.length, Crc32c.of(bytes, bytes.length), ZoneMap.of(column), pagesBytes);
+    return new BlockPart(offset, bytes.length, Crc32c.of(bytes, bytes.length), zone, pagesBytes);
   }
 
   /** Bytes written so far. */

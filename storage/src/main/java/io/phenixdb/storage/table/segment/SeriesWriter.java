@@ -33,6 +33,7 @@ final class SeriesWriter {
 
   private final long[] labelBytes;
   private final BitSet open = new BitSet();
+  private int[] firstRows = {};
 
   /** A writer for the columns of a table, of which {@link SeriesColumn#canLabel} accepts one. */
   SeriesWriter(DataType[] types, int seriesColumn) {
@@ -51,6 +52,7 @@ final class SeriesWriter {
       open.clear();
       return NullColumns.of(DataType.BIGINT, rows);
     }
+    firstRows = firstRows(series);
     for (int column : open.stream().toArray()) {
       open.set(column, extend(column, (BytesColumn) values[column], series));
     }
@@ -60,6 +62,24 @@ final class SeriesWriter {
   /** Whether the table has the values that a column had in the last block. */
   boolean hasLastBlock(int column) {
     return open.get(column);
+  }
+
+  /** The first row of each series in the last block. */
+  int[] firstRows() {
+    return firstRows;
+  }
+
+  private int[] firstRows(long[] series) {
+    boolean[] seen = new boolean[names.size()];
+    int[] rows = new int[series.length];
+    int count = 0;
+    for (int row = 0; row < series.length; row++) {
+      if (!seen[(int) series[row]]) {
+        seen[(int) series[row]] = true;
+        rows[count++] = row;
+      }
+    }
+    return Arrays.copyOf(rows, count);
   }
 
   /** Numbers series in the order of their first rows; null if there are too many. */

@@ -47,12 +47,7 @@ public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nu
 
   /** The zone map of all rows of a column. */
   public static ZoneMap of(ColumnVector column) {
-    int nullCount = 0;
-    for (int row = 0;
-        (row = NullBits.next(column.nulls(), row, column.size())) < column.size();
-        row++) {
-      nullCount++;
-    }
+    int nullCount = nullCount(column);
     if (nullCount == column.size()) {
       return new ZoneMap(nullCount, null, null);
     }
@@ -63,6 +58,22 @@ public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nu
       case VectorColumn ignored -> new ZoneMap(nullCount, null, null);
       case ArrayColumn ignored -> new ZoneMap(nullCount, null, null);
     };
+  }
+
+  /** The zone map of a column, given some rows that have all of its values. */
+  static ZoneMap of(ColumnVector column, int[] rows) {
+    ZoneMap some = of(column.gather(rows, rows.length));
+    return new ZoneMap(some.order, nullCount(column), some.min, some.max);
+  }
+
+  private static int nullCount(ColumnVector column) {
+    int count = 0;
+    for (int row = 0;
+        (row = NullBits.next(column.nulls(), row, column.size())) < column.size();
+        row++) {
+      count++;
+    }
+    return count;
   }
 
   private static ZoneMap of(LongColumn column, int nullCount) {
