@@ -499,7 +499,8 @@ public final class PlanCompiler implements PlanRunner {
     boolean cheap = evaluators.stream().allMatch(Evaluator::cheap);
     ProjectOperator narrowed = new ProjectOperator(input, evaluators, cheap);
     // A sized projection concatenates its steps, so their columns need the declared form.
-    return measured(project, narrowed.sized() ? new ProjectOperator(input, declared) : narrowed);
+    ProjectOperator chosen = narrowed.sized() ? new ProjectOperator(input, declared) : narrowed;
+    return measured(project, chosen.withBucketsOf(project.expressions()));
   }
 
   /** The input of a filter. A scan learns from the condition what it may leave out. */

@@ -39,7 +39,7 @@ public record FilterOperator(Operator input, Evaluator condition) implements Ope
 
   @Override
   public Operator reaching(int column, TopBound bound) {
-    return new FilterOperator(input.reaching(column, bound), condition);
+    return new FilterOperator(input.reaching(column, bound.belowFilter()), condition);
   }
 
   @Override

@@ -2,12 +2,17 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.TopBound;
 import io.phenixdb.storage.error.DatabaseException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +22,14 @@ import org.jspecify.annotations.Nullable;
  *     Evaluator#cheap}: a few rows that a filter has left out are computed too, which costs less
  *     than a copy of every operand
  * @param sized whether the results may be so large that batches must be split
+ * @param buckets for each result that is the start of a time bucket, the input column of the time
  */
 public record ProjectOperator(
-    Operator input, List<Evaluator> expressions, boolean keepsMask, boolean sized)
+    Operator input,
+    List<Evaluator> expressions,
+    boolean keepsMask,
+    boolean sized,
+    Map<Integer, Integer> buckets)
     implements Operator {
   public ProjectOperator {
     expressions = List.copyOf(expressions);
@@ -32,7 +42,43 @@ public record ProjectOperator(
 
   /** A projection that is sized if its expressions call for that. */
   public ProjectOperator(Operator input, List<Evaluator> expressions, boolean keepsMask) {
-    this(input, expressions, keepsMask, !keepsMask && SizedProjection.isNeeded(expressions));
+    this(
+        input,
+        expressions,
+        keepsMask,
+        !keepsMask && SizedProjection.isNeeded(expressions),
+        Map.of());
+  }
+
+  /** The same projection, which knows its {@link #buckets} from the expressions of its plan. */
+  public ProjectOperator withBucketsOf(List<Expression> planned) {
+    Map<Integer, Integer> found = new HashMap<>();
+    for (int i = 0; i < planned.size(); i++) {
+      if (planned.get(i) instanceof Expression.Call call
+          && bucketed(call) instanceof Expression.Column time) {
+        found.put(i, time.index());
+      }
+    }
+    return new ProjectOperator(input, expressions, keepsMask, sized, found);
+  }
+
+  /**
+   * The argument that the result of a call never exceeds, or null. In a time zone, a change of
+   * clocks can put the start of a bucket after one of its times.
+   */
+  private static @Nullable Expression bucketed(Expression.Call call) {
+    boolean floors =
+        call.function() == DatetimeFunction.TIME_BUCKET
+            || (call.function() == DatetimeFunction.DATE_TRUNC
+                && call.type().kind() == TypeKind.TIMESTAMP);
+    List<Expression> arguments = call.arguments();
+    return floors
+            && arguments.size() == 2
+            && (arguments.getFirst() instanceof Expression.Constant
+                || arguments.getFirst() instanceof Expression.Parameter)
+            && arguments.getLast().type().equals(call.type())
+        ? arguments.getLast()
+        : null;
   }
 
   @Override
@@ -53,16 +99,24 @@ public record ProjectOperator(
 
   @Override
   public Operator reaching(int column, TopBound bound) {
-    return expressions.get(column) instanceof ColumnEvaluator read
-        ? new ProjectOperator(input.reaching(read.index(), bound), expressions, keepsMask)
+    if (expressions.get(column) instanceof ColumnEvaluator read) {
+      return over(input.reaching(read.index(), bound));
+    }
+    // A time before the start of a bucket is in an earlier bucket.
+    return bound.isDescending() && buckets.get(column) instanceof Integer time
+        ? over(input.reaching(time, bound.belowFilter()))
         : this;
   }
 
   @Override
   public Operator within(int column, JoinFilter filter) {
     return expressions.get(column) instanceof ColumnEvaluator read
-        ? new ProjectOperator(input.within(read.index(), filter), expressions, keepsMask)
+        ? over(input.within(read.index(), filter))
         : this;
+  }
+
+  private ProjectOperator over(Operator rows) {
+    return new ProjectOperator(rows, expressions, keepsMask, sized, buckets);
   }
 
   private BatchCursor project(BatchCursor cursor, ExecutionContext context) {

@@ -75,6 +75,48 @@ class TimeLayoutTest {
   }
 
   @Test
+  void theLatestBucketsReadOnlyTheirBlocks() {
+    load("x");
+    String plan =
+        rows(
+                session,
+                "EXPLAIN ANALYZE SELECT time_bucket('1 minute', at), avg(v) FROM reading"
+                    + " GROUP BY 1 ORDER BY 1 DESC LIMIT 5")
+            .toString();
+    Matcher read = Pattern.compile("(\\d+) blocks read").matcher(plan);
+    assertTrue(read.find() && Integer.parseInt(read.group(1)) <= 4, plan);
+  }
+
+  @Test
+  void theFirstGroupsAreThoseOfTheWholeResult() {
+    run(session, "CREATE TABLE late (at TIMESTAMP, n INT, v INT)");
+    run(
+        session,
+        """
+        INSERT INTO late SELECT TIMESTAMP '2026-01-01' + n * INTERVAL '1 s', n, x % 3
+        FROM (SELECT x, CASE WHEN x % 9000 > 0 THEN x / 60 + x * 7 % 200 END AS n
+          FROM generate_series(0, 59999) AS g (x)) AS t
+        """);
+    run(session, "CHECKPOINT");
+    run(session, "INSERT INTO late SELECT * FROM late WHERE n % 100 = 7");
+    for (String groups :
+        List.of(
+            "time_bucket('1 minute', at), sum(v), count(*) FROM late GROUP BY 1",
+            "date_trunc('minute', at), v, count(*) FROM late WHERE v > 0 GROUP BY 1, 2",
+            "time_bucket(50, n), 1, count(*) FROM late GROUP BY 1 HAVING count(*) > 2500",
+            "n, v, count(*) FROM late GROUP BY n, ROLLUP (v)",
+            "n, v, count(*) FROM late GROUP BY CUBE (n, v)",
+            "at, max(n), avg(v) FROM late WHERE n BETWEEN 300 AND 999 GROUP BY 1",
+            "DISTINCT n, 1, 2 FROM late")) {
+      for (String order : List.of("DESC", "DESC NULLS LAST", "ASC", "ASC NULLS FIRST")) {
+        String query = "SELECT %s ORDER BY 1 %s, 2, 3".formatted(groups, order);
+        assertEquals(
+            rows(session, query).subList(1, 5), rows(session, query + " LIMIT 4 OFFSET 1"), query);
+      }
+    }
+  }
+
+  @Test
   void segmentsWhoseTimeIsOverGoWithoutARowBeingWritten() {
     load("x");
     List<List<Object>> before = rows(session, SEGMENTS);

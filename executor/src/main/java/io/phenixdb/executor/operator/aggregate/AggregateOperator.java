@@ -14,6 +14,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.engine.read.TopBound;
 import java.util.List;
 
 /**
@@ -61,28 +62,36 @@ public record AggregateOperator(
   /** The input may leave out only some rows of an unwanted group, so the group is removed here. */
   @Override
   public Operator within(int column, JoinFilter filter) {
-    if (column >= groupBy.size() || !groupingSets.stream().allMatch(set -> set.contains(column))) {
+    if (!isKeyOfAllSets(column)) {
       return this;
     }
     if (filter.few() != null) {
-      return new AggregateOperator(
-          input.within(groupBy.get(column), filter),
-          groupBy,
-          groupingSets,
-          calls,
-          inputTypes,
-          expectedGroups);
+      return over(input.within(groupBy.get(column), filter));
     }
     if (!(filter.keys() instanceof KeyIndex keys)
         || inputTypes.get(groupBy.get(column)).layout() != Layout.LONG) {
       return this;
     }
     Operator rows = input.within(groupBy.get(column), filter.further());
-    return new KeyFilterOperator(
-        new AggregateOperator(rows, groupBy, groupingSets, calls, inputTypes, expectedGroups),
-        column,
-        keys,
-        false);
+    return new KeyFilterOperator(over(rows), column, keys, false);
+  }
+
+  @Override
+  public Operator reaching(int column, TopBound bound) {
+    return isKeyOfAllSets(column)
+            && bound.rows() <= TopGroups.MAX_ROWS
+            && calls.stream().noneMatch(call -> call.function().isOrderSensitive())
+        ? TopGroups.of(this, column, bound)
+        : this;
+  }
+
+  private boolean isKeyOfAllSets(int column) {
+    return column < groupBy.size() && groupingSets.stream().allMatch(set -> set.contains(column));
+  }
+
+  /** The same aggregation of other rows. */
+  AggregateOperator over(Operator rows) {
+    return new AggregateOperator(rows, groupBy, groupingSets, calls, inputTypes, expectedGroups);
   }
 
   private AggregateCursor aggregate(ExecutionContext context) {

@@ -85,7 +85,7 @@ public final class SortOperator implements Operator {
 
   /** Keeps the rows wanted; sorts all that are left when these do not fit the memory. */
   private BatchCursor top(int wanted, ExecutionContext context) {
-    TopBound bound = new TopBound(leading.descending(), leading.nullsFirst());
+    TopBound bound = new TopBound(leading.descending(), leading.nullsFirst(), wanted);
     Operator rows =
         types.get(leading.column()).layout() == Layout.LONG
             ? input.reaching(leading.column(), bound)

@@ -42,7 +42,8 @@ class TopRowsTest {
           new Buffer(
               new MemoryBudget(1L << 40, MemoryPool.OF_PROCESS)
                   .forStatement(Cancellation.withoutDeadline()))) {
-        TopRows top = new TopRows(comparator, TYPES, wanted, buffer, new TopBound(false, false));
+        TopRows top =
+            new TopRows(comparator, TYPES, wanted, buffer, new TopBound(false, false, wanted));
         for (int i = 0; i < 8; i++) {
           Batch batch =
               Values.batch(

@@ -12,12 +12,39 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class TopBound {
   private final boolean descending;
   private final boolean nullsFirst;
-  private final AtomicLong lastRank = new AtomicLong(Long.MAX_VALUE);
+  private final int rows;
+  private final AtomicLong lastRank;
 
-  /** A bound that all rows reach. */
-  public TopBound(boolean descending, boolean nullsFirst) {
+  /** A bound that all rows reach, of a sort that wants some number of them. */
+  public TopBound(boolean descending, boolean nullsFirst, int rows) {
+    this(descending, nullsFirst, rows, new AtomicLong(Long.MAX_VALUE));
+  }
+
+  private TopBound(boolean descending, boolean nullsFirst, int rows, AtomicLong lastRank) {
     this.descending = descending;
     this.nullsFirst = nullsFirst;
+    this.rows = rows;
+    this.lastRank = lastRank;
+  }
+
+  /** A bound for the same sort that is tightened independently. */
+  public TopBound another() {
+    return new TopBound(descending, nullsFirst, rows);
+  }
+
+  /** This bound for an input of which not every row becomes a row of the sort. */
+  public TopBound belowFilter() {
+    return new TopBound(descending, nullsFirst, Integer.MAX_VALUE, lastRank);
+  }
+
+  /** How many of the first rows are enough. */
+  public int rows() {
+    return rows;
+  }
+
+  /** The rank of NULL. */
+  public long nullRank() {
+    return nullsFirst ? Long.MIN_VALUE : Long.MAX_VALUE;
   }
 
   public boolean isDescending() {
