@@ -191,6 +191,11 @@ public final class Arguments {
     return ((BytesColumn) columns[argument]).keyEnd(position(argument, row));
   }
 
+  /** Where an argument of an extended type ends, behind its tail. */
+  public int valueEnd(int argument, int row) {
+    return ((BytesColumn) columns[argument]).offsets()[position(argument, row) + 1];
+  }
+
   /** A copy of an argument whose layout is BYTES. */
   public byte[] value(int argument, int row) {
     return ((BytesColumn) columns[argument]).get(position(argument, row));

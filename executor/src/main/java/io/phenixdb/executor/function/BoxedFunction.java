@@ -21,11 +21,15 @@ public interface BoxedFunction {
 
   private static void append(ColumnBuilder out, @Nullable Object value) {
     switch (value) {
+      case byte[] bytes -> out.appendBytes(bytes, 0, bytes.length);
+      case Long number -> out.appendLong(number);
       case Boolean flag -> out.appendLong(flag ? 1 : 0);
       case Integer number -> out.appendLong(number);
       case String text -> out.appendString(text);
       case List<?> elements -> {
-        elements.forEach(element -> append(out.elements(), element));
+        for (Object element : elements) {
+          append(out.elements(), element);
+        }
         out.endArray();
       }
       case null, default -> BoxedValues.append(out, value);

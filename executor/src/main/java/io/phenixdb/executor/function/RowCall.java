@@ -80,9 +80,7 @@ public final class RowCall implements Evaluator {
       return all;
     }
     ColumnBuilder out =
-        size == 1 || type.layout() == Layout.LONG || type.layout() == Layout.DOUBLE
-            ? new ColumnBuilder(type, size)
-            : new ColumnBuilder(type);
+        type.layout() == Layout.VECTOR ? new ColumnBuilder(type) : new ColumnBuilder(type, size);
     for (int row = 0; row < size; row++) {
       if ((row & CHECK_MASK) == CHECK_MASK) {
         context.checkCancelled();

@@ -147,15 +147,16 @@ public final class TableFunctionOperator implements Operator {
       for (int i = inputWidth; i < types.size(); i++) {
         builders.add(new ColumnBuilder(types.get(i)));
       }
-      int functionColumns = builders.size() - (withOrdinality ? 1 : 0);
+      List<ColumnBuilder> ofFunction =
+          List.copyOf(builders.subList(0, builders.size() - (withOrdinality ? 1 : 0)));
       int[] lefts = new int[Batch.TARGET_ROWS];
       long[] ordinals = new long[Batch.TARGET_ROWS];
       boolean[] missing = new boolean[Batch.TARGET_ROWS];
       int count = 0;
       while (row < current.size() && count < lefts.length) {
-        boolean found = rows.append(builders.subList(0, functionColumns));
+        boolean found = rows.append(ofFunction);
         if (!found && outer && ordinal == 0) {
-          builders.subList(0, functionColumns).forEach(ColumnBuilder::appendNull);
+          ofFunction.forEach(ColumnBuilder::appendNull);
           missing[count] = true;
           lefts[count++] = row;
         }

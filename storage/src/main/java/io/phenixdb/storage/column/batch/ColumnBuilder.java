@@ -1,7 +1,6 @@
 package io.phenixdb.storage.column.batch;
 
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.column.type.Layout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -144,8 +143,22 @@ public final class ColumnBuilder {
   /** Appends text to a BYTES column. For an extended type the text is the key of the value. */
   public void appendString(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-    byte[] stored = type.extension() == null ? utf8 : ExtendedValues.of(utf8);
-    appendBytes(stored, 0, stored.length);
+    appendKey(utf8, 0, utf8.length);
+  }
+
+  /** Appends a copy of some bytes. For an extended type they are a key without a tail. */
+  public void appendKey(byte[] source, int start, int length) {
+    if (type.extension() == null) {
+      appendBytes(source, start, length);
+      return;
+    }
+    growOffsets();
+    int end = offsets[size];
+    int newEnd = Math.addExact(end, length + 1);
+    reserveBytes(newEnd);
+    System.arraycopy(source, start, bytes, end, length);
+    bytes[newEnd - 1] = 0; // The length of the tail.
+    offsets[++size] = newEnd;
   }
 
   /** As {@link #appendString}, or {@link #appendNull} for null. */

@@ -56,9 +56,15 @@ public final class RowSizes {
     if (column instanceof BytesColumn bytes) {
       return 4L + bytes.maxLength();
     }
-    return column instanceof ArrayColumn arrays
-        ? 4 + arrays.elements().size() * maxValueBytes(arrays.elements())
-        : nominalBytes(column.type());
+    if (!(column instanceof ArrayColumn arrays)) {
+      return nominalBytes(column.type());
+    }
+    int[] offsets = arrays.offsets();
+    int longest = 0;
+    for (int row = 0; row < arrays.size(); row++) {
+      longest = Math.max(longest, offsets[row + 1] - offsets[row]);
+    }
+    return 4 + longest * maxValueBytes(arrays.elements());
   }
 
   /** Whether values of a type can be so long that they have to be measured. */

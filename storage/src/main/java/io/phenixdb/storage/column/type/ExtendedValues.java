@@ -14,24 +14,34 @@ import java.util.Arrays;
  */
 public final class ExtendedValues {
   private static final int LONG_TAIL = 0xff;
-  private static final byte[] NO_TAIL = {};
 
   private ExtendedValues() {}
 
   /** The value of a key without a tail. */
   public static byte[] of(byte[] key) {
-    return of(key, NO_TAIL);
+    return Arrays.copyOf(key, key.length + 1);
   }
 
   /** The value of a key and a tail. */
   public static byte[] of(byte[] key, byte[] tail) {
-    boolean isLong = tail.length >= LONG_TAIL;
-    ByteBuffer out = ByteBuffer.allocate(key.length + tail.length + (isLong ? 5 : 1));
-    out.put(key).put(tail);
+    byte[] value = withTailLength(key, key.length, tail.length);
+    System.arraycopy(tail, 0, value, key.length, tail.length);
+    return value;
+  }
+
+  /** The value of an array that has the key up to one position, and then the tail up to another. */
+  public static byte[] of(byte[] both, int keyEnd, int tailEnd) {
+    return withTailLength(both, keyEnd, tailEnd - keyEnd);
+  }
+
+  private static byte[] withTailLength(byte[] start, int keyLength, int tailLength) {
+    boolean isLong = tailLength >= LONG_TAIL;
+    byte[] value = Arrays.copyOf(start, keyLength + tailLength + (isLong ? 5 : 1));
     if (isLong) {
-      out.putInt(tail.length);
+      ByteBuffer.wrap(value).putInt(keyLength + tailLength, tailLength);
     }
-    return out.put((byte) Math.min(tail.length, LONG_TAIL)).array();
+    value[value.length - 1] = (byte) Math.min(tailLength, LONG_TAIL);
+    return value;
   }
 
   /** Where the key ends of the value that ends at a position. */

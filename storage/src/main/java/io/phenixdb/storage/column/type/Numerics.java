@@ -4,6 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
@@ -58,10 +59,11 @@ public final class Numerics {
     if (value.signum() == 0) {
       return ExtendedValues.of(key(ZERO, 0), zeros(scale));
     }
-    String digits =
-        value.precision() <= 2 * LONG_PAIRS
-            ? Long.toString(Math.abs(value.scaleByPowerOfTen(value.scale()).longValue()))
-            : value.unscaledValue().abs().toString();
+    if (value.precision() <= 2 * LONG_PAIRS && value.scale() == scale && scale < 0xff) {
+      byte[] out = new byte[MAX_COMPACT_BYTES];
+      return Arrays.copyOf(out, encode(value.scaleByPowerOfTen(scale).longValue(), scale, out));
+    }
+    String digits = value.unscaledValue().abs().toString();
     int significant = digits.length();
     while (digits.charAt(significant - 1) == '0') {
       significant--;
