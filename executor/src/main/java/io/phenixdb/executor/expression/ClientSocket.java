@@ -25,6 +25,6 @@ public record ClientSocket(
   public static byte[] inet(InetSocketAddress address) {
     byte[] bytes = address.getAddress().getAddress();
     int bits = bytes.length * Byte.SIZE;
-    return new Network(bits, new BigInteger(1, bytes), bits).encode();
+    return Network.of(bits, new BigInteger(1, bytes), bits).encode();
   }
 }

@@ -1,6 +1,7 @@
 /**
  * The functions of PostgreSQL's extensions hstore, ltree, pg_trgm and pgcrypto, and those of
- * additive columns. They are written against the public API, {@code executor.udf}.
+ * additive columns. Except for hstore, they are written against the public API, {@code
+ * executor.udf}.
  *
  * <p>Internal: not part of the public API.
  */

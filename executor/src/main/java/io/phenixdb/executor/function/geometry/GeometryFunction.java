@@ -28,8 +28,6 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The constructors, measures and operators of the geometric types. */
@@ -154,7 +152,10 @@ public enum GeometryFunction implements ComputedFunction {
 
   private static Figure figure(Arguments args, int argument, int row) {
     return Figure.decode(
-        args.value(argument, row), Objects.requireNonNull(args.type(argument).extension()));
+        args.bytes(argument),
+        args.start(argument, row),
+        args.end(argument, row),
+        Objects.requireNonNull(args.type(argument).extension()));
   }
 
   private static @Nullable Double coordinate(Figure point, int axis) {
@@ -168,17 +169,21 @@ public enum GeometryFunction implements ComputedFunction {
   }
 
   private static Figure make(ExtendedKind kind, Arguments args, int row) {
-    double[] numbers =
-        Stream.of(0, 1)
-            .flatMapToDouble(i ->
-                args.type(i).equals(POINT)
-                    ? Arrays.stream(figure(args, i, row).numbers())
-                    : DoubleStream.of(args.doubleAt(i, row)))
-            .toArray();
+    double[] numbers = new double[4];
+    int count = 0;
+    for (int i = 0; i < 2; i++) {
+      if (args.type(i).is(ExtendedKind.POINT)) {
+        Figure point = figure(args, i, row);
+        numbers[count++] = point.x(0);
+        numbers[count++] = point.y(0);
+      } else {
+        numbers[count++] = args.doubleAt(i, row);
+      }
+    }
     Figure figure =
         kind == ExtendedKind.LINE
             ? Figure.line(numbers[0], numbers[1], numbers[2], numbers[3])
-            : Figure.of(kind, numbers);
+            : Figure.of(kind, Arrays.copyOf(numbers, count));
     if (figure == null) {
       throw Errors.invalidArgument("a line needs two distinct points");
     } else if (figure.radius() < 0) {

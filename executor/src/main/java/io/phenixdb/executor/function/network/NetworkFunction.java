@@ -72,11 +72,12 @@ public enum NetworkFunction implements ComputedFunction {
       case INET_CONTAINS -> binary((a, b) -> a.contains(b) && a.prefix() < b.prefix());
       case INET_CONTAINS_OR_EQUAL -> binary(Network::contains);
       case INET_OVERLAPS -> binary((a, b) -> a.contains(b) || b.contains(a));
-      case INET_NOT -> unary(a -> with(a, a.address().xor(allBits(a)), a.prefix()));
+      case INET_NOT -> unary(a -> a.inverted().encode());
       case INET_AND ->
-          binary((a, b) -> with(a, a.address().and(alike(a, b)), Math.max(a.prefix(), b.prefix())));
+          binary(
+              (a, b) -> a.and(alike(a, b)).withPrefix(Math.max(a.prefix(), b.prefix())).encode());
       case INET_OR ->
-          binary((a, b) -> with(a, a.address().or(alike(a, b)), Math.max(a.prefix(), b.prefix())));
+          binary((a, b) -> a.or(alike(a, b)).withPrefix(Math.max(a.prefix(), b.prefix())).encode());
       case INET_PLUS ->
           (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)));
       case INET_MINUS ->
@@ -85,10 +86,10 @@ public enum NetworkFunction implements ComputedFunction {
       case HOST -> unary(Network::host);
       case FAMILY -> unary(a -> a.width() == Network.IPV4_BITS ? 4 : 6);
       case MASKLEN -> unary(Network::prefix);
-      case NETMASK -> unary(a -> with(a, a.hostMask().xor(allBits(a)), a.width()));
-      case HOSTMASK -> unary(a -> with(a, a.hostMask(), a.width()));
+      case NETMASK -> unary(a -> a.netmask().encode());
+      case HOSTMASK -> unary(a -> a.netmask().inverted().encode());
       case NETWORK -> unary(a -> a.network().encode());
-      case BROADCAST -> unary(a -> with(a, a.address().or(a.hostMask()), a.prefix()));
+      case BROADCAST -> unary(a -> a.or(a.netmask().inverted()).encode());
       case SET_MASKLEN -> (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).encode();
       case CIDR_SET_MASKLEN ->
           (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).network().encode();
@@ -98,7 +99,7 @@ public enum NetworkFunction implements ComputedFunction {
   }
 
   private static Network first(Arguments args, int row) {
-    return Network.decode(args.value(0, row));
+    return Network.decode(args.bytes(0), args.start(0, row));
   }
 
   private static BoxedFunction unary(Function<Network, Object> function) {
@@ -106,23 +107,16 @@ public enum NetworkFunction implements ComputedFunction {
   }
 
   private static BoxedFunction binary(BiFunction<Network, Network, Object> function) {
-    return (args, row) -> function.apply(first(args, row), Network.decode(args.value(1, row)));
+    return (args, row) ->
+        function.apply(first(args, row), Network.decode(args.bytes(1), args.start(1, row)));
   }
 
-  private static byte[] with(Network family, BigInteger address, int prefix) {
-    return new Network(family.width(), address, prefix).encode();
-  }
-
-  private static BigInteger allBits(Network family) {
-    return BigInteger.ONE.shiftLeft(family.width()).subtract(BigInteger.ONE);
-  }
-
-  /** The address of the second operand; 22023 if it is of another family than the first. */
-  private static BigInteger alike(Network first, Network second) {
+  /** Returns the second operand; 22023 if it is of another family than the first. */
+  private static Network alike(Network first, Network second) {
     if (first.width() != second.width()) {
       throw Errors.invalidArgument("an IPv4 and an IPv6 address cannot be combined");
     }
-    return second.address();
+    return second;
   }
 
   private static byte[] moved(Network value, BigInteger distance) {
@@ -130,11 +124,11 @@ public enum NetworkFunction implements ComputedFunction {
     if (address.signum() < 0 || address.bitLength() > value.width()) {
       throw Errors.resultOutOfRange("an addition", DataType.INET);
     }
-    return with(value, address, value.prefix());
+    return Network.of(value.width(), address, value.prefix()).encode();
   }
 
   private static long difference(Network first, Network second) {
-    BigInteger difference = first.address().subtract(alike(first, second));
+    BigInteger difference = first.address().subtract(alike(first, second).address());
     if (difference.bitLength() >= Long.SIZE) {
       throw Errors.outOfRange(difference, DataType.BIGINT);
     }
@@ -145,11 +139,11 @@ public enum NetworkFunction implements ComputedFunction {
     if (prefix < -1 || prefix > value.width()) {
       throw Errors.invalidArgument("a prefix has 0 to " + value.width() + " bits, not " + prefix);
     }
-    return new Network(value.width(), value.address(), prefix < 0 ? value.width() : prefix);
+    return value.withPrefix(prefix < 0 ? value.width() : prefix);
   }
 
   private static byte[] merged(Network first, Network second) {
-    int common = first.width() - first.address().xor(alike(first, second)).bitLength();
+    int common = first.commonBits(alike(first, second));
     return withPrefix(first, Math.min(common, Math.min(first.prefix(), second.prefix())))
         .network()
         .encode();

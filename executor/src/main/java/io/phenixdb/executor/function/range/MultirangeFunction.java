@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Functions and operators of the multirange types. Each has an overload for each of them. */
@@ -134,12 +133,8 @@ public enum MultirangeFunction implements ComputedFunction {
       case MULTIRANGE_UNION -> operator(Multirange::union, type);
       case MULTIRANGE_INTERSECTION -> operator(Multirange::intersection, type);
       case MULTIRANGE_DIFFERENCE -> operator(Multirange::difference, type);
-      case MULTIRANGE_MERGE -> (args, row) -> at(args, 0, row).span().encode(type);
-      case MULTIRANGE_RANGES ->
-          (args, row) ->
-              at(args, 0, row).ranges().stream()
-                  .map(range -> range.encode(Multirange.rangeType(args.type(0))))
-                  .toList();
+      case MULTIRANGE_MERGE -> (args, row) -> RangeFunction.range(args, 0, row).encode(type);
+      case MULTIRANGE_RANGES -> MultirangeFunction::ranges;
       case UNION_OF_RANGES -> aggregate(MultirangeFunction::union, type);
       case INTERSECTION_OF_RANGES ->
           aggregate(all -> all.stream().reduce(Multirange::intersection).orElseThrow(), type);
@@ -147,19 +142,32 @@ public enum MultirangeFunction implements ComputedFunction {
   }
 
   private static Multirange at(Arguments args, int argument, int row) {
-    return Multirange.decode(args.value(argument, row), args.type(argument));
+    return Multirange.decode(
+        args.bytes(argument), args.valueEnd(argument, row), args.type(argument));
   }
 
   /** A single NULL gives NULL, but NULL among several ranges is an error. */
   private static byte @Nullable [] ofRanges(Arguments args, int row, DataType type) {
-    if (IntStream.range(0, args.count()).noneMatch(i -> args.isNull(i, row))) {
-      return union(IntStream.range(0, args.count()).mapToObj(i -> at(args, i, row)).toList())
-          .encode(type);
-    } else if (args.count() > 1) {
-      throw new DatabaseException(
-          SqlState.NULL_VALUE_NOT_ALLOWED, "a multirange cannot have NULL as a member");
+    if (args.count() == 1) {
+      return args.isNull(0, row) ? null : Multirange.ofRange(args.value(0, row));
     }
-    return null;
+    List<ValueRange> ranges = new ArrayList<>();
+    for (int i = 0; i < args.count(); i++) {
+      if (args.isNull(i, row)) {
+        throw new DatabaseException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "a multirange cannot have NULL as a member");
+      }
+      ranges.add(RangeFunction.range(args, i, row));
+    }
+    return new Multirange(ranges).encode(type);
+  }
+
+  private static List<byte[]> ranges(Arguments args, int row) {
+    List<byte[]> ranges = new ArrayList<>();
+    for (ValueRange range : at(args, 0, row).ranges()) {
+      ranges.add(range.encode(Multirange.rangeType(args.type(0))));
+    }
+    return ranges;
   }
 
   private static Multirange union(List<Multirange> all) {

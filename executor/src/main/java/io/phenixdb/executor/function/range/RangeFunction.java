@@ -127,12 +127,10 @@ public enum RangeFunction implements ComputedFunction {
   }
 
   /** A range, or the span of a multirange. */
-  private static ValueRange range(Arguments args, int argument, int row) {
-    DataType type = args.type(argument);
-    byte[] value = args.value(argument, row);
-    return Objects.requireNonNull(type.extension()).boundType() != null
-        ? ValueRange.decode(value)
-        : Multirange.decode(value, type).span();
+  static ValueRange range(Arguments args, int argument, int row) {
+    return Objects.requireNonNull(args.type(argument).extension()).boundType() != null
+        ? ValueRange.decode(args.bytes(argument), args.valueEnd(argument, row))
+        : Multirange.spanOf(args.bytes(argument), args.valueEnd(argument, row));
   }
 
   static ValueRange single(@Nullable Object value) {

@@ -31,6 +31,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -207,7 +208,7 @@ record JavaType(SqlType<?> declared, DataType type, @Nullable JavaType element) 
   }
 
   private byte[] hstore(Map<?, ?> given, JavaFunction function) {
-    Map<String, @Nullable String> pairs = HstoreCodec.empty();
+    Map<String, @Nullable String> pairs = new HashMap<>();
     given.forEach((key, value) ->
         pairs.put(
             checked(key, String.class, function),

@@ -15,6 +15,7 @@ import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.util.function.IntBinaryOperator;
 
 /** Functions and operators of bit strings. Two operands of a bitwise operator have one length. */
@@ -66,11 +67,12 @@ public enum BitStringFunction implements ComputedFunction {
       case BITS_LEFT -> boxed((args, row) -> shifted(args.string(0, row), args.longAt(1, row)));
       case BITS_RIGHT -> boxed((args, row) -> shifted(args.string(0, row), -args.longAt(1, row)));
       case BITS_CONCAT -> boxed((args, row) -> args.string(0, row) + args.string(1, row));
-      case BITS_LENGTH -> boxed((args, row) -> args.string(0, row).length());
-      case BITS_OCTET_LENGTH ->
-          boxed((args, row) -> Math.ceilDiv(args.string(0, row).length(), Byte.SIZE));
-      case BITS_COUNT -> boxed((args, row) -> ones(args.string(0, row)));
-      case BITS_GET -> boxed((args, row) -> args.string(0, row).charAt(position(args, row)) - '0');
+      case BITS_LENGTH -> boxed(BitStringFunction::length);
+      case BITS_OCTET_LENGTH -> boxed((args, row) -> Math.ceilDiv(length(args, row), Byte.SIZE));
+      case BITS_COUNT ->
+          boxed((args, row) -> ones(args.bytes(0), args.start(0, row), args.end(0, row)));
+      case BITS_GET ->
+          boxed((args, row) -> args.bytes(0)[args.start(0, row) + position(args, row)] - '0');
       case BITS_SET -> boxed(BitStringFunction::withBit);
       case BITS_SUBSTRING -> boxed(BitStringFunction::substring);
       case BITS_POSITION ->
@@ -128,12 +130,24 @@ public enum BitStringFunction implements ComputedFunction {
   }
 
   private static long ones(String bits) {
-    return bits.chars().filter(bit -> bit == '1').count();
+    return ones(bits.getBytes(StandardCharsets.US_ASCII), 0, bits.length());
+  }
+
+  private static long ones(byte[] digits, int start, int end) {
+    int count = 0;
+    for (int i = start; i < end; i++) {
+      count += digits[i] - '0';
+    }
+    return count;
+  }
+
+  private static int length(Arguments args, int row) {
+    return args.end(0, row) - args.start(0, row);
   }
 
   private static int position(Arguments args, int row) {
     int position = args.intAt(1, row);
-    int length = args.string(0, row).length();
+    int length = length(args, row);
     if (position < 0 || position >= length) {
       throw new DatabaseException(
           SqlState.ARRAY_ELEMENT_ERROR, "a string of " + length + " bits has no bit " + position);

@@ -20,8 +20,6 @@ import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.Distances;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -109,12 +107,25 @@ public enum OpenVectorFunction implements ComputedFunction {
     if (!args.type(0).is(ExtendedKind.SPARSEVEC)) {
       return distance(distance, dense(args, 0, row), dense(args, 1, row));
     }
-    SparseVector left = SparseVector.decode(args.value(0, row));
-    SparseVector right = SparseVector.decode(args.value(1, row));
+    SparseVector left = sparse(args, 0, row);
+    SparseVector right = sparse(args, 1, row);
     VectorFunctions.checkDimensions(left.dimension(), right.dimension());
-    Set<Integer> places = new TreeSet<>(left.components().keySet());
-    places.addAll(right.components().keySet());
-    return distance(distance, at(left, places), at(right, places));
+    int[] ones = left.indexes();
+    int[] others = right.indexes();
+    float[] ofLeft = new float[ones.length + others.length];
+    float[] ofRight = new float[ofLeft.length];
+    int count = 0;
+    for (int i = 0, k = 0; i < ones.length || k < others.length; count++) {
+      int order = i == ones.length ? 1 : k == others.length ? -1 : ones[i] - others[k];
+      ofLeft[count] = order <= 0 ? left.components()[i++] : 0;
+      ofRight[count] = order >= 0 ? right.components()[k++] : 0;
+    }
+    return Distances.distance(distance, ofLeft, 0, ofRight, 0, count);
+  }
+
+  private static SparseVector sparse(Arguments args, int argument, int row) {
+    return SparseVector.decode(
+        args.bytes(argument), args.start(argument, row), args.valueEnd(argument, row));
   }
 
   private static double distance(Distance distance, float[] left, float[] right) {
@@ -122,21 +133,16 @@ public enum OpenVectorFunction implements ComputedFunction {
     return Distances.distance(distance, left, 0, right, 0, left.length);
   }
 
-  private static float[] at(SparseVector vector, Set<Integer> places) {
-    float[] components = new float[places.size()];
-    int next = 0;
-    for (int place : places) {
-      components[next++] = vector.components().getOrDefault(place, 0f);
-    }
-    return components;
+  private static double norm(Arguments args, int row) {
+    return norm(
+        args.type(0).is(ExtendedKind.SPARSEVEC)
+            ? sparse(args, 0, row).components()
+            : dense(args, 0, row));
   }
 
-  private static double norm(Arguments args, int row) {
-    SparseVector sparse =
-        args.type(0).is(ExtendedKind.SPARSEVEC) ? SparseVector.decode(args.value(0, row)) : null;
+  private static double norm(float[] components) {
     double sum = 0;
-    for (double component :
-        sparse == null ? dense(args, 0, row) : at(sparse, sparse.components().keySet())) {
+    for (double component : components) {
       sum += component * component;
     }
     return Math.sqrt(sum);
@@ -144,17 +150,13 @@ public enum OpenVectorFunction implements ComputedFunction {
 
   /** The zero vector has no direction and stays as it is. */
   private static Object normalized(Arguments args, int row, DataType type) {
-    double norm = norm(args, row);
-    if (type.is(ExtendedKind.SPARSEVEC)) {
-      SparseVector vector = SparseVector.decode(args.value(0, row));
-      vector.components().replaceAll((_, component) -> (float) (component / norm));
-      return vector.encode(type);
-    }
-    float[] components = dense(args, 0, row);
+    SparseVector sparse = type.is(ExtendedKind.SPARSEVEC) ? sparse(args, 0, row) : null;
+    float[] components = sparse == null ? dense(args, 0, row) : sparse.components();
+    double norm = norm(components);
     for (int i = 0; i < components.length && norm > 0; i++) {
       components[i] = (float) (components[i] / norm);
     }
-    return VectorCodec.box(components, type);
+    return sparse == null ? VectorCodec.box(components, type) : sparse.encode(type);
   }
 
   private static Object combined(

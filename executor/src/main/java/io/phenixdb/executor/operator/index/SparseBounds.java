@@ -62,13 +62,13 @@ final class SparseBounds {
   /** Computes the bounds. Only the inner product needs no norms, and so skips unrelated rows. */
   RowSums compute(ExecutionContext context) {
     RowSums shared = new RowSums();
-    query
-        .components()
-        .forEach((component, value) ->
-            read(
-                SparseTerms.listOf(component),
-                context,
-                (rowId, weight) -> shared.add(rowId, largestShare(value, weight))));
+    for (int i = 0; i < query.indexes().length; i++) {
+      float value = query.components()[i];
+      read(
+          SparseTerms.listOf(query.indexes()[i]),
+          context,
+          (rowId, weight) -> shared.add(rowId, largestShare(value, weight)));
+    }
     RowSums bounds = new RowSums();
     if (distance == Distance.DOT) {
       shared.forEach((rowId, sum) -> bounds.add(rowId, -sum - ABSOLUTE_ERROR));

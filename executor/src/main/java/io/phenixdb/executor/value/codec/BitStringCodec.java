@@ -17,24 +17,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class BitStringCodec implements TypeCodec {
   private static byte[] box(String bits, DataType type) {
-    if (type.precision() != DataType.UNBOUNDED && bits.length() > type.precision()) {
+    requireLength(bits.length(), type);
+    return ExtendedValues.of(bits.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private static byte[] box(float[] components, DataType type) {
+    requireLength(components.length, type);
+    byte[] key = new byte[components.length];
+    for (int i = 0; i < key.length; i++) {
+      // Without a branch, because the bits are unpredictable. The shift drops the sign of a zero.
+      int magnitude = Float.floatToRawIntBits(components[i]) << 1;
+      key[i] = (byte) ('0' + ((magnitude | -magnitude) >>> 31));
+    }
+    return ExtendedValues.of(key);
+  }
+
+  private static void requireLength(int length, DataType type) {
+    if (type.precision() != DataType.UNBOUNDED && length > type.precision()) {
       throw new DatabaseException(
           SqlState.STRING_DATA_RIGHT_TRUNCATION,
-          "a string of " + bits.length() + " bits is too long for " + type);
+          "a string of " + length + " bits is too long for " + type);
     }
-    return ExtendedValues.of(bits.getBytes(StandardCharsets.US_ASCII));
   }
 
   private static String bits(byte[] value) {
     return new String(ExtendedValues.key(value), StandardCharsets.US_ASCII);
-  }
-
-  private static String bits(float[] components) {
-    StringBuilder bits = new StringBuilder(components.length);
-    for (float component : components) {
-      bits.append(component == 0 ? '0' : '1');
-    }
-    return bits.toString();
   }
 
   /** Binary digits, perhaps after a B, or hexadecimal digits after an X. */
@@ -69,7 +76,7 @@ final class BitStringCodec implements TypeCodec {
   public @Nullable UnaryOperator<Object> conversion(
       DataType from, DataType to, DatetimeInput datetimes) {
     if (from.element() == VectorElement.BINARY) {
-      return value -> box(bits((float[]) value), to);
+      return value -> box((float[]) value, to);
     } else if (to.element() == VectorElement.BINARY) {
       return value -> CastText.parse(bits((byte[]) value), to, datetimes);
     }
@@ -89,7 +96,7 @@ final class BitStringCodec implements TypeCodec {
 
   @Override
   public byte @Nullable [] fromJava(Object value, DataType type) {
-    return value instanceof float[] components ? box(bits(components), type) : null;
+    return value instanceof float[] components ? box(components, type) : null;
   }
 
   @Override

@@ -3,21 +3,17 @@ package io.phenixdb.executor.value.codec;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.column.type.TypeKind;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** HSTORE: {@code "a"=>"1", "b"=>NULL}. The key packs names and values, shorter names first. */
+/** HSTORE: {@code "a"=>"1", "b"=>NULL}. {@link Hstore} describes its values. */
 public final class HstoreCodec implements TypeCodec {
   private static final String TEXT =
       "(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:[^\"\\s%s\\\\]|\\\\.)(?:[^\\s%<s\\\\]++|\\\\.)*+))";
@@ -27,59 +23,27 @@ public final class HstoreCodec implements TypeCodec {
           Pattern.DOTALL);
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
-  /** The order of the UTF-8 bytes, shorter first. Texts in ASCII need not be encoded for it. */
-  private static int compare(String one, String other) {
-    if (isAscii(one) && isAscii(other)) {
-      return one.length() != other.length() ? one.length() - other.length() : one.compareTo(other);
-    }
-    byte[] left = one.getBytes(StandardCharsets.UTF_8);
-    byte[] right = other.getBytes(StandardCharsets.UTF_8);
-    return left.length != right.length
-        ? left.length - right.length
-        : Arrays.compareUnsigned(left, right);
-  }
-
-  private static boolean isAscii(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) >= 0x80) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** An empty map with the order of the names. */
-  public static Map<String, @Nullable String> empty() {
-    return new TreeMap<>(HstoreCodec::compare);
-  }
-
   /** The pairs of a value, in order. The caller may change the map. */
   public static Map<String, @Nullable String> pairs(byte[] value) {
-    @Nullable Object[] texts = PackedValues.unpack(value);
-    Map<String, @Nullable String> pairs = empty();
-    for (int i = 0; i < texts.length; i += 2) {
-      pairs.put(Objects.requireNonNull(string(texts[i])), string(texts[i + 1]));
+    Map<String, @Nullable String> pairs = new LinkedHashMap<>();
+    for (Hstore.Pair pair : Hstore.decode(value, 0, value.length).pairs()) {
+      pairs.put(pair.name().toString(), pair.value() == null ? null : pair.value().toString());
     }
     return pairs;
   }
 
-  private static @Nullable String string(@Nullable Object bytes) {
-    return bytes == null ? null : new String((byte[]) bytes, StandardCharsets.UTF_8);
-  }
-
-  /** The value of a map that {@link #empty} or {@link #pairs} has made. */
-  public static byte[] box(Map<String, @Nullable String> pairs) {
-    List<@Nullable Object> texts = new ArrayList<>();
-    pairs.forEach((name, value) -> {
-      texts.add(name.getBytes(StandardCharsets.UTF_8));
-      texts.add(value == null ? null : value.getBytes(StandardCharsets.UTF_8));
-    });
-    return ExtendedValues.of(PackedValues.pack(texts.toArray()));
+  /** The value of a map. */
+  public static byte[] box(Map<String, @Nullable String> map) {
+    List<Hstore.Pair> pairs = new ArrayList<>();
+    map.forEach((name, value) ->
+        pairs.add(
+            new Hstore.Pair(Hstore.Text.of(name), value == null ? null : Hstore.Text.of(value))));
+    return Hstore.of(pairs).encode();
   }
 
   @Override
   public byte[] parse(String text, DataType type, DatetimeInput datetimes) {
-    Map<String, @Nullable String> pairs = empty();
+    Map<String, @Nullable String> pairs = new LinkedHashMap<>();
     Matcher pair = PAIR.matcher(text);
     for (int at = text.isBlank() ? text.length() : 0; at < text.length(); at = pair.end()) {
       if (!pair.region(at, text.length()).lookingAt()) {
@@ -131,7 +95,7 @@ public final class HstoreCodec implements TypeCodec {
 
   @Override
   public void send(byte[] value, DataType type, BinaryOutput out) {
-    @Nullable Object[] texts = PackedValues.unpack(value);
+    @Nullable Object[] texts = new PackedReader(value, 0, value.length).all();
     out.integer(texts.length / 2, 4);
     for (Object text : texts) {
       out.value(DataType.VARCHAR, text);
@@ -140,7 +104,7 @@ public final class HstoreCodec implements TypeCodec {
 
   @Override
   public Object receive(DataType type, BinaryInput in) {
-    Map<String, @Nullable String> pairs = empty();
+    Map<String, @Nullable String> pairs = new LinkedHashMap<>();
     for (long count = in.integer(4); count > 0; count--) {
       String name = in.valueText(PostgresType.TEXT.oid());
       if (name == null) {

@@ -4,12 +4,10 @@ import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedValues;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A value of a multirange type. The key has the keys of its ranges, and the tail has the ranges.
@@ -55,26 +53,67 @@ public record Multirange(List<ValueRange> ranges) {
 
   /** The value of the stored form of a multirange or a range. */
   public static Multirange decode(byte[] value, DataType type) {
-    if (Objects.requireNonNull(type.extension()).rangeType() == null) {
-      return new Multirange(List.of(ValueRange.decode(value)));
+    return decode(value, value.length, type);
+  }
+
+  /** The value of the stored form of a multirange or a range that ends at a position. */
+  public static Multirange decode(byte[] bytes, int end, DataType type) {
+    if (Objects.requireNonNull(type.extension()).boundType() != null) {
+      return new Multirange(List.of(ValueRange.decode(bytes, end)));
     }
-    @Nullable Object[] parts = PackedValues.unpack(ExtendedValues.tail(value));
-    ValueRange[] ranges = new ValueRange[parts.length];
-    Arrays.setAll(ranges, i -> ValueRange.decode((byte[]) Objects.requireNonNull(parts[i])));
+    PackedReader in = PackedReader.ofTail(bytes, end);
+    ValueRange[] ranges = new ValueRange[in.count()];
+    for (int i = 0; i < ranges.length; i++) {
+      int length = in.length();
+      ranges[i] = ValueRange.decode(bytes, in.skip(length) + length);
+    }
     return new Multirange(List.of(ranges));
+  }
+
+  /**
+   * The {@link #span} of the stored form that ends at a position. It decodes at most two ranges.
+   */
+  public static ValueRange spanOf(byte[] bytes, int end) {
+    PackedReader in = PackedReader.ofTail(bytes, end);
+    int count = in.count();
+    if (count == 0) {
+      return ValueRange.EMPTY;
+    }
+    int length = in.length();
+    ValueRange first = ValueRange.decode(bytes, in.skip(length) + length);
+    if (count == 1) {
+      return first;
+    }
+    for (int i = 2; i < count; i++) {
+      in.skipNext();
+    }
+    length = in.length();
+    return new ValueRange(
+        first.lower(), ValueRange.decode(bytes, in.skip(length) + length).upper());
   }
 
   /** The stored form. */
   public byte[] encode(DataType type) {
     DataType rangeType = rangeType(type);
-    Object[] parts = new Object[ranges.size()];
-    ByteWriter key = new ByteWriter(32);
+    byte[][] parts = new byte[ranges.size()][];
     for (int i = 0; i < parts.length; i++) {
-      byte[] part = ranges.get(i).encode(rangeType);
-      key.putBytes(part, 0, ExtendedValues.keyEnd(part, part.length));
-      parts[i] = part;
+      parts[i] = ranges.get(i).encode(rangeType);
     }
-    return ExtendedValues.of(key.toByteArray(), PackedValues.pack(parts));
+    return ofParts(parts);
+  }
+
+  /** The stored form of the multirange that has the values of a stored range. */
+  public static byte[] ofRange(byte[] range) {
+    boolean empty = ExtendedValues.keyEnd(range, range.length) == 0;
+    return ofParts(empty ? new byte[0][] : new byte[][] {range});
+  }
+
+  private static byte[] ofParts(byte[][] parts) {
+    ByteWriter key = new ByteWriter(96 * parts.length);
+    for (byte[] part : parts) {
+      key.putBytes(part, 0, ExtendedValues.keyEnd(part, part.length));
+    }
+    return PackedValues.asTail(key, parts);
   }
 
   public boolean isEmpty() {

@@ -55,7 +55,7 @@ final class MultirangeCodec implements TypeCodec {
   public @Nullable UnaryOperator<Object> conversion(
       DataType from, DataType to, DatetimeInput datetimes) {
     return to.extension() != null && from.equals(to.extension().rangeType())
-        ? range -> Multirange.decode((byte[]) range, from).encode(to)
+        ? range -> Multirange.ofRange((byte[]) range)
         : null;
   }
 

@@ -54,7 +54,7 @@ final class NetworkCodec implements TypeCodec {
     }
     long address =
         Arrays.stream(octets).asLongStream().reduce(0, (high, low) -> high << Byte.SIZE | low);
-    return new Network(
+    return Network.of(
         Network.IPV4_BITS, BigInteger.valueOf(address << Network.IPV4_BITS - given), prefix);
   }
 
@@ -68,12 +68,12 @@ final class NetworkCodec implements TypeCodec {
     // Java returns an IPv4-mapped address as its last four bytes.
     BigInteger mapped = BigInteger.valueOf(bytes.length == Integer.BYTES ? 0xffff_0000_0000L : 0);
     int prefix = parts.group(3) == null ? Network.IPV6_BITS : Integer.parseInt(parts.group(3));
-    return new Network(Network.IPV6_BITS, new BigInteger(1, bytes).or(mapped), prefix);
+    return Network.of(Network.IPV6_BITS, new BigInteger(1, bytes).or(mapped), prefix);
   }
 
   @Override
   public String text(byte[] value, DataType type, TextOutput output) {
-    Network network = Network.decode(value);
+    Network network = Network.decode(value, 0);
     return type.is(ExtendedKind.INET) && network.prefix() == network.width()
         ? network.host()
         : network.text();
@@ -83,14 +83,14 @@ final class NetworkCodec implements TypeCodec {
   public @Nullable UnaryOperator<Object> conversion(
       DataType from, DataType to, DatetimeInput datetimes) {
     if (from.is(ExtendedKind.INET) && to.is(ExtendedKind.CIDR)) {
-      return value -> Network.decode((byte[]) value).network().encode();
+      return value -> Network.decode((byte[]) value, 0).network().encode();
     }
     return from.is(ExtendedKind.CIDR) && to.is(ExtendedKind.INET) ? UnaryOperator.identity() : null;
   }
 
   @Override
   public void send(byte[] value, DataType type, BinaryOutput out) {
-    Network network = Network.decode(value);
+    Network network = Network.decode(value, 0);
     out.integer(network.width() == Network.IPV4_BITS ? FAMILY_IPV4 : FAMILY_IPV6, 1)
         .integer(network.prefix(), 1);
     out.integer(type.is(ExtendedKind.CIDR) ? 1 : 0, 1)
@@ -106,12 +106,12 @@ final class NetworkCodec implements TypeCodec {
     if (in.integer(1) != width / Byte.SIZE) {
       throw BinaryInput.malformed(type, "has an address of the wrong length");
     }
-    return new Network(width, new BigInteger(1, in.bytes(width / Byte.SIZE)), prefix).text();
+    return Network.of(width, new BigInteger(1, in.bytes(width / Byte.SIZE)), prefix).text();
   }
 
   /** A cast always shows the prefix length. */
   @Override
   public String castText(byte[] value, DataType to) {
-    return Network.decode(value).text();
+    return Network.decode(value, 0).text();
   }
 }

@@ -54,9 +54,7 @@ final class OrderKeys {
   }
 
   private static void appendLong(ByteWriter out, long value) {
-    for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
-      out.putByte((int) ((value ^ Long.MIN_VALUE) >>> shift));
-    }
+    out.putLong(Long.reverseBytes(value ^ Long.MIN_VALUE));
   }
 
   /** A zero byte is followed by 255, and two zero bytes end the string. */

@@ -5,7 +5,6 @@ import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.column.type.RowType;
 import java.util.List;
 import java.util.Objects;
@@ -21,22 +20,26 @@ public final class RowCodec implements TypeCodec {
   public static byte[] box(@Nullable Object[] fields, DataType type) {
     List<RowType.Field> declared = Objects.requireNonNull(type.row()).fields();
     assert fields.length == declared.size() : fields.length + " fields for " + declared;
-    ByteWriter key = new ByteWriter(16 * fields.length);
+    ByteWriter key = new ByteWriter(32 * fields.length);
     for (int i = 0; i < fields.length; i++) {
       OrderKeys.append(key, declared.get(i).type(), fields[i]);
     }
-    return ExtendedValues.of(key.toByteArray(), PackedValues.pack(fields));
+    return PackedValues.asTail(key, fields);
   }
 
   /** The fields of a row in the layouts of their types. */
   public static @Nullable Object[] fields(byte[] value) {
-    return PackedValues.unpack(ExtendedValues.tail(value));
+    return PackedReader.ofTail(value, value.length).all();
   }
 
   /** One field of a value in a column. The other fields are not copied. */
   public static @Nullable Object field(BytesColumn column, int row, int field) {
-    return PackedValues.unpackOne(
-        column.bytes(), column.keyEnd(row), column.start(row) + column.length(row), field);
+    PackedReader in = PackedReader.ofTail(column.bytes(), column.offsets()[row + 1]);
+    Objects.checkIndex(field, in.count());
+    for (int i = 0; i < field; i++) {
+      in.skipNext();
+    }
+    return in.next();
   }
 
   private static List<DataType> types(DataType type) {

@@ -4,6 +4,8 @@ import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The terms of a sparse vector in an inverted index. A term is the number of a posting list,
@@ -27,22 +29,27 @@ public final class SparseTerms {
   /** The terms of a vector. */
   public static List<Long> of(SparseVector vector) {
     List<Long> terms = new ArrayList<>();
-    float leastNorm = vector.components().isEmpty() ? 0 : Float.MIN_NORMAL;
+    float leastNorm = vector.indexes().length == 0 ? 0 : Float.MIN_NORMAL;
     terms.add(term(L2_NORMS, Math.max(leastNorm, (float) l2Norm(vector))));
     terms.add(term(L1_NORMS, (float) l1Norm(vector)));
-    vector.components().forEach((index, value) -> terms.add(term(listOf(index), value)));
+    for (int i = 0; i < vector.indexes().length; i++) {
+      terms.add(term(listOf(vector.indexes()[i]), vector.components()[i]));
+    }
     return terms;
   }
 
   /** The Euclidean norm. */
   public static double l2Norm(SparseVector vector) {
-    return Math.sqrt(
-        vector.components().values().stream().mapToDouble(value -> (double) value * value).sum());
+    return Math.sqrt(components(vector).map(value -> value * value).sum());
   }
 
   /** The sum of the absolute values. */
   public static double l1Norm(SparseVector vector) {
-    return vector.components().values().stream().mapToDouble(Math::abs).sum();
+    return components(vector).map(Math::abs).sum();
+  }
+
+  private static DoubleStream components(SparseVector vector) {
+    return IntStream.range(0, vector.indexes().length).mapToDouble(i -> vector.components()[i]);
   }
 
   /** The posting list of the vectors that have a component, given by its index from 0. */

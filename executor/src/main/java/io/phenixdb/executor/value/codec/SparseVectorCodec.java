@@ -37,7 +37,13 @@ final class SparseVectorCodec implements TypeCodec {
             SqlState.DATA_EXCEPTION, "a sparse vector has the index " + parts.group(1) + " twice");
       }
     }
-    return new SparseVector(clamped(whole.group(2)), components).encode(type);
+    int[] indexes = components.keySet().stream().mapToInt(Integer::intValue).toArray();
+    float[] values = new float[indexes.length];
+    int next = 0;
+    for (float value : components.values()) {
+      values[next++] = value;
+    }
+    return new SparseVector(clamped(whole.group(2)), indexes, values).encode(type);
   }
 
   private static int clamped(String digits) {
@@ -48,9 +54,9 @@ final class SparseVectorCodec implements TypeCodec {
   public String text(byte[] value, DataType type, TextOutput output) {
     SparseVector vector = SparseVector.decode(value);
     StringJoiner text = new StringJoiner(",", "{", "}/" + vector.dimension());
-    vector
-        .components()
-        .forEach((index, component) -> text.add(index + 1 + ":" + PostgresNumbers.of(component)));
+    for (int i = 0; i < vector.indexes().length; i++) {
+      text.add(vector.indexes()[i] + 1 + ":" + PostgresNumbers.of(vector.components()[i]));
+    }
     return text.toString();
   }
 
@@ -73,12 +79,13 @@ final class SparseVectorCodec implements TypeCodec {
   @Override
   public void send(byte[] value, DataType type, BinaryOutput out) {
     SparseVector vector = SparseVector.decode(value);
-    out.integer(vector.dimension(), 4).integer(vector.components().size(), 4).integer(0, 4);
-    vector.components().keySet().forEach(index -> out.integer(index, 4));
-    vector
-        .components()
-        .values()
-        .forEach(component -> out.integer(Float.floatToIntBits(component), 4));
+    out.integer(vector.dimension(), 4).integer(vector.indexes().length, 4).integer(0, 4);
+    for (int index : vector.indexes()) {
+      out.integer(index, 4);
+    }
+    for (float component : vector.components()) {
+      out.integer(Float.floatToIntBits(component), 4);
+    }
   }
 
   @Override

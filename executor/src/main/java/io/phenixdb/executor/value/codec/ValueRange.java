@@ -8,7 +8,6 @@ import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +38,12 @@ public record ValueRange(Cut lower, Cut upper) {
                   ? number.compareTo((Long) other.bound)
                   : ExtendedValues.compare((byte[]) bound, (byte[]) other.bound);
       return order != 0 ? order : Boolean.compare(above, other.above);
+    }
+
+    private void appendKey(ByteWriter key, DataType type) {
+      key.putByte(infinity() + 1);
+      OrderKeys.append(key, type, bound);
+      key.putByte(above ? 1 : 0);
     }
 
     private int infinity() {
@@ -91,23 +96,28 @@ public record ValueRange(Cut lower, Cut upper) {
 
   /** The value of a stored form. */
   public static ValueRange decode(byte[] value) {
-    @Nullable Object[] parts = PackedValues.unpack(ExtendedValues.tail(value));
-    long above = (Long) Objects.requireNonNull(parts[2]);
-    return new ValueRange(new Cut(parts[0], (above & 1) != 0), new Cut(parts[1], (above & 2) != 0));
+    return decode(value, value.length);
+  }
+
+  /** The value of the stored form that ends at a position. */
+  public static ValueRange decode(byte[] bytes, int end) {
+    PackedReader in = PackedReader.ofTail(bytes, end);
+    in.count();
+    Object lower = in.next();
+    Object upper = in.next();
+    long above = (Long) Objects.requireNonNull(in.next());
+    return new ValueRange(new Cut(lower, (above & 1) != 0), new Cut(upper, (above & 2) != 0));
   }
 
   /** The stored form. */
   public byte[] encode(DataType type) {
-    ByteWriter key = new ByteWriter(32);
-    for (Cut cut : isEmpty() ? List.<Cut>of() : List.of(lower, upper)) {
-      key.putByte(cut.infinity() + 1);
-      OrderKeys.append(key, boundType(type), cut.bound);
-      key.putByte(cut.above ? 1 : 0);
+    ByteWriter key = new ByteWriter(64);
+    if (!isEmpty()) {
+      lower.appendKey(key, boundType(type));
+      upper.appendKey(key, boundType(type));
     }
     long above = (lower.above ? 1L : 0L) | (upper.above ? 2L : 0L);
-    return ExtendedValues.of(
-        key.toByteArray(),
-        PackedValues.pack(new @Nullable Object[] {lower.bound, upper.bound, above}));
+    return PackedValues.asTail(key, new @Nullable Object[] {lower.bound, upper.bound, above});
   }
 
   /** Whether it has no value. */

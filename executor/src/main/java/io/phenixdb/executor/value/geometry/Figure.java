@@ -53,7 +53,12 @@ public final class Figure {
 
   /** The figure of a stored value. */
   public static Figure decode(byte[] value, ExtendedKind kind) {
-    ByteBuffer key = ByteBuffer.wrap(ExtendedValues.key(value));
+    return decode(value, 0, ExtendedValues.keyEnd(value, value.length), kind);
+  }
+
+  /** The figure whose key lies between two positions. */
+  public static Figure decode(byte[] bytes, int start, int end, ExtendedKind kind) {
+    ByteBuffer key = ByteBuffer.wrap(bytes, start, end - start);
     double[] numbers = FigureKey.numbers(key);
     return new Figure(kind, numbers, key.hasRemaining());
   }
