@@ -47,6 +47,11 @@ public final class CastEvaluator implements Evaluator {
     }
   }
 
+  /** What is converted. */
+  public Evaluator operand() {
+    return operand;
+  }
+
   @Override
   public DataType type() {
     return type;

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,20 +19,24 @@ record Excerpts(HeadlineText text, int minWords, int maxWords, Runnable checkCan
 
   /** The one excerpt: preferably with a whole cover, then with the most wanted words. */
   Span best() {
-    return covers(1)
+    List<Span> covers = covers(1);
+    if (covers.size() < 2) {
+      return covers.isEmpty() ? start() : fitted(covers.getFirst());
+    }
+    return covers.stream()
         .max(
             Comparator.comparing((Span cover) -> cover.length() <= maxWords)
                 .thenComparing(cover -> text.wantedIn(fitted(cover)))
                 .thenComparing(cover -> text.isGoodEnd(fitted(cover).last()))
                 .thenComparing(cover -> -cover.first()))
         .map(this::fitted)
-        .orElseGet(this::start);
+        .orElseThrow();
   }
 
   /** Up to a number of excerpts with the wanted words in their middle, in the document's order. */
   List<Span> fragments(int count) {
     List<Span> candidates =
-        covers(count)
+        covers(count).stream()
             .flatMap(this::pieces)
             .sorted(Comparator.comparing(text::wantedIn).reversed().thenComparing(Span::length))
             .toList();
@@ -49,14 +52,16 @@ record Excerpts(HeadlineText text, int minWords, int maxWords, Runnable checkCan
     return chosen.isEmpty() ? List.of(start()) : chosen;
   }
 
-  private Stream<Span> covers(int excerpts) {
+  private List<Span> covers(int excerpts) {
     long limit = Math.max(MIN_COVER_LIMIT, COVER_FACTOR * maxWords) * excerpts;
-    return IntStream.range(0, text.size())
-        .boxed()
-        .flatMap(first -> {
-          checkCancelled.run();
-          return Stream.ofNullable(text.coverFrom(first, limit));
-        });
+    List<Span> covers = new ArrayList<>();
+    for (int first = 0; first < text.size(); first++) {
+      if (text.coverFrom(first, limit) instanceof Span cover) {
+        covers.add(cover);
+      }
+      checkCancelled.run();
+    }
+    return covers;
   }
 
   private Span start() {

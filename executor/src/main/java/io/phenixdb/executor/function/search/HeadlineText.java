@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +47,10 @@ final class HeadlineText {
     analyzer.analyze(
         text,
         (word, _, start, end) -> {
-          if (wanted.stream()
-              .anyMatch(each ->
-                  each.prefix() ? word.startsWith(each.word()) : word.equals(each.word()))) {
-            byStart.put(start, new Word(start, end, word));
+          for (TsQuery.Lexeme each : wanted) {
+            if (each.prefix() ? word.startsWith(each.word()) : word.equals(each.word())) {
+              byStart.put(start, new Word(start, end, word));
+            }
           }
         });
     words.addAll(byStart.values());
@@ -67,7 +66,11 @@ final class HeadlineText {
   }
 
   int wantedIn(Span span) {
-    return (int) IntStream.rangeClosed(span.first(), span.last()).filter(this::isWanted).count();
+    int count = 0;
+    for (int index = span.first(); index <= span.last(); index++) {
+      count += isWanted(index) ? 1 : 0;
+    }
+    return count;
   }
 
   /** An excerpt should neither begin nor end at a short word or a number, unless it is wanted. */

@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.search;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.IndexQueries;
@@ -40,6 +41,8 @@ final class Headlines {
   private static final int DEFAULT_MIN_WORDS = 15;
   private static final int DEFAULT_SHORT_WORD = 3;
 
+  private static final Options DEFAULTS = options("");
+
   private Headlines() {}
 
   /** The options of a call. */
@@ -48,16 +51,16 @@ final class Headlines {
 
   /** The function; {@code byCovers} chooses {@link Excerpts} instead of {@link Snippet}. */
   static RowFunction of(Arguments args, boolean byCovers) {
-    Options defaults = options("");
 
     return (row, out) -> {
       boolean named =
           args.count() == 4
               || (args.count() == 3
-                  && TextLanguage.isOne(TextAnalyzer.languageOf(args.string(0, row))));
+                  && (args.type(2).equals(DataType.TSQUERY)
+                      || TextLanguage.isOne(TextAnalyzer.languageOf(args.string(0, row)))));
       int text = named ? 1 : 0;
       Options options =
-          args.count() > text + 2 ? args.prepared(text + 2, row, Headlines::options) : defaults;
+          args.count() > text + 2 ? args.prepared(text + 2, row, Headlines::options) : DEFAULTS;
       TsQuery query = args.prepared(text + 1, row, TsQueries::read);
       TextAnalyzer analyzer =
           named
@@ -79,10 +82,12 @@ final class Headlines {
     Snippet snippet = options.snippet();
     Excerpts excerpts =
         new Excerpts(text, options.minWords(), snippet.mostWords(), args.context()::checkCancelled);
-    return (options.fragments() == 0
-            ? List.of(excerpts.best())
-            : excerpts.fragments(options.fragments()))
-        .stream().map(span -> text.marked(span, snippet.start(), snippet.stop())).toList();
+    if (options.fragments() == 0) {
+      return List.of(text.marked(excerpts.best(), snippet.start(), snippet.stop()));
+    }
+    return excerpts.fragments(options.fragments()).stream()
+        .map(span -> text.marked(span, snippet.start(), snippet.stop()))
+        .toList();
   }
 
   /** {@code StartSel=<i>, StopSel=</i>, MaxWords=20}. */

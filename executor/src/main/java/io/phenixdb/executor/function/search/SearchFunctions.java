@@ -1,7 +1,9 @@
 package io.phenixdb.executor.function.search;
 
+import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.embedding.TextEmbedder;
@@ -16,8 +18,10 @@ import io.phenixdb.storage.index.text.TsQueries;
 import io.phenixdb.storage.index.text.TsQuery;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class SearchFunctions {
   private static final int TEXTS = SearchFunction.BEFORE_TEXTS;
   private static final String WHOLE_ENGLISH = "english" + TextAnalyzer.WHOLE_WORDS;
+
+  private static final Set<DataType> CANONICAL =
+      Set.of(DataType.TSVECTOR, DataType.TSQUERY, DataType.JSONB);
 
   private SearchFunctions() {}
 
@@ -60,7 +67,7 @@ public final class SearchFunctions {
       case TSQUERY_PHRASE -> TsQueryFunctions::phrase;
       case NUMNODE -> TsQueryFunctions::nodeCount;
       case TS_MATCHES -> args -> TsQueryFunctions.matches(args, "");
-      case UNTYPED_MATCHES -> args -> TsQueryFunctions.untypedMatches(args, "");
+      case UNTYPED_MATCHES -> args -> TsQueryFunctions.untypedMatches(args, "", false);
       case STANDARD_MATCHES -> SearchFunctions::standardMatches;
       case TS_RANK -> args -> TsQueryFunctions.rank(args, false, false);
       case TS_RANK_CD -> args -> TsQueryFunctions.rank(args, false, true);
@@ -69,6 +76,24 @@ public final class SearchFunctions {
       case TS_EXCERPT -> args -> Headlines.of(args, false);
       case TS_HEADLINE -> args -> Headlines.of(args, true);
     };
+  }
+
+  /**
+   * The arguments of a call without the casts of TSVECTOR, TSQUERY and JSONB to text. The key of
+   * such a value is its text, and a function that sees the type need not check it.
+   */
+  public static List<Evaluator> uncast(SearchFunction function, List<Evaluator> arguments) {
+    if (function == SearchFunction.STANDARD_MATCHES || function == SearchFunction.UNTYPED_MATCHES) {
+      return arguments; // Their meaning depends on the types.
+    }
+    return arguments.stream()
+        .map(each ->
+            each instanceof CastEvaluator cast
+                    && cast.type().equals(DataType.VARCHAR)
+                    && CANONICAL.contains(cast.operand().type())
+                ? cast.operand()
+                : each)
+        .toList();
   }
 
   private static RowFunction embed(Arguments args) {
@@ -150,6 +175,6 @@ public final class SearchFunctions {
           SqlState.UNDEFINED_FUNCTION,
           "STANDARD_MATCHES takes a text or a TSQUERY as its query, not " + query);
     }
-    return TsQueryFunctions.untypedMatches(args, WHOLE_ENGLISH);
+    return TsQueryFunctions.untypedMatches(args, WHOLE_ENGLISH, true);
   }
 }

@@ -10,26 +10,24 @@ import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.StoredWords;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.WordList;
+import io.phenixdb.storage.index.text.WordPlaces;
 import io.phenixdb.storage.runtime.memory.Caches;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Functions that make and change a {@code tsvector}. */
 final class TsVectorFunctions {
-  private static final Set<String> JSON_KINDS =
-      Set.of("string", "numeric", "boolean", "key", "all");
-
   /** All calls share them, because an analyzer keeps a tokenizer for each thread. */
   private static final LoadingCache<String, TextAnalyzer> ANALYZERS =
       Caches.builder().maximumSize(64).build(TextAnalyzer::named);
@@ -57,6 +55,36 @@ final class TsVectorFunctions {
     return WordList.read(args.string(0, row));
   }
 
+  /** Reads an argument as words. One that is no TSVECTOR is any text of such a value. */
+  static IntFunction<StoredWords> stored(Arguments args, int argument) {
+    StoredWords words = new StoredWords();
+    if (args.type(argument).equals(DataType.TSVECTOR)) {
+      return row ->
+          words.read(args.bytes(argument), args.start(argument, row), args.end(argument, row));
+    }
+    return row -> {
+      byte[] key =
+          WordList.read(args.string(argument, row)).toString().getBytes(StandardCharsets.UTF_8);
+      return words.read(key, 0, key.length);
+    };
+  }
+
+  /** Writes what becomes of the words of a row. */
+  @FunctionalInterface
+  private interface Edit {
+    void write(StoredWords words, int row, ByteWriter key);
+  }
+
+  private static RowFunction editing(Arguments args, Edit edit) {
+    IntFunction<StoredWords> words = stored(args, 0);
+    ByteWriter key = new ByteWriter(0);
+    return (row, out) -> {
+      key.clear();
+      edit.write(words.apply(row), row, key);
+      out.appendKey(key.array(), 0, key.size());
+    };
+  }
+
   static RowFunction ofText(Arguments args) {
     IntFunction<TextAnalyzer> language = language(args, 1);
     return giving(row -> WordList.of(language.apply(row), args.string(args.count() - 1, row)));
@@ -66,55 +94,21 @@ final class TsVectorFunctions {
     IntFunction<TextAnalyzer> language = language(args, 1);
     return giving(row ->
         WordList.of(
-            language.apply(row), scalars(args.string(args.count() - 1, row), Set.of("string"))));
+            language.apply(row), JsonScalars.STRINGS.in(args.string(args.count() - 1, row))));
   }
 
   /** Arguments: a language, which may be missing; a value of the type; the kinds to index. */
   static RowFunction ofJson(Arguments args, DataType type) {
     IntFunction<TextAnalyzer> language = language(args, 2);
-    IntFunction<Set<String>> kinds =
-        row -> args.prepared(args.count() - 1, row, TsVectorFunctions::kinds);
     return giving(row -> {
       String json = args.string(args.count() - 2, row);
-      JsonText.validate(json);
-      return WordList.of(
-          language.apply(row),
-          scalars(type.equals(DataType.JSONB) ? CanonicalJson.text(json) : json, kinds.apply(row)));
-    });
-  }
-
-  private static Set<String> kinds(String filter) {
-    JsonText.validate(filter);
-    List<String> kinds = scalars(filter.toLowerCase(Locale.ROOT), JSON_KINDS);
-    if (!JSON_KINDS.containsAll(kinds) || filter.contains("null") || filter.contains("{")) {
-      throw Errors.invalidArgument(
-          "the filter is a JSON array of \"string\", \"numeric\", \"boolean\", \"key\" and \"all\"");
-    }
-    return kinds.contains("all") ? JSON_KINDS : Set.copyOf(kinds);
-  }
-
-  /** The names and scalars of some kinds in a JSON text, in their order. */
-  private static List<String> scalars(String json, Set<String> kinds) {
-    JsonText reader = new JsonText(json);
-    List<String> texts = new ArrayList<>();
-    int at = reader.skipBlanks(0);
-    while (at < json.length()) {
-      char first = json.charAt(at);
-      boolean punctuation = "{}[],:".indexOf(first) >= 0;
-      int end = punctuation ? at + 1 : reader.skipValue(at);
-      int next = reader.skipBlanks(end);
-      String kind =
-          switch (first) {
-            case '"' -> json.startsWith(":", next) ? "key" : "string";
-            case 't', 'f' -> "boolean";
-            default -> punctuation || first == 'n' ? "" : "numeric";
-          };
-      if (kinds.contains(kind)) {
-        texts.add(first == '"' ? reader.string(at) : json.substring(at, end));
+      if (!args.type(args.count() - 2).equals(DataType.JSONB)) {
+        JsonText.validate(json);
+        json = type.equals(DataType.JSONB) ? CanonicalJson.text(json) : json;
       }
-      at = next;
-    }
-    return texts;
+      JsonScalars kinds = args.prepared(args.count() - 1, row, JsonScalars::named);
+      return WordList.of(language.apply(row), kinds.in(json));
+    });
   }
 
   static RowFunction ofArray(Arguments args) {
@@ -128,8 +122,12 @@ final class TsVectorFunctions {
   }
 
   static RowFunction toArray(Arguments args) {
+    IntFunction<StoredWords> stored = stored(args, 0);
     return (row, out) -> {
-      first(args, row).words().forEach(out.elements()::appendString);
+      StoredWords words = stored.apply(row);
+      for (int i = 0; i < words.size(); i++) {
+        out.elements().appendString(words.word(i));
+      }
       out.endArray();
     };
   }
@@ -139,24 +137,74 @@ final class TsVectorFunctions {
   }
 
   static RowFunction weighted(Arguments args) {
-    return giving(row ->
-        args.count() > 2
-            ? first(args, row).withClass(args.string(1, row), texts(args, 2, row, true))
-            : first(args, row).withClass(args.string(1, row)));
+    return editing(
+        args,
+        (words, row, key) -> {
+          char weightClass = args.prepared(1, row, TsVectorFunctions::weightClass);
+          BitSet chosen = args.count() > 2 ? named(words, args, 2, row) : null;
+          for (int i = 0; i < words.size(); i++) {
+            if (chosen == null || chosen.get(i)) {
+              words.copyWithClass(i, weightClass, key);
+            } else {
+              words.copy(i, key);
+            }
+          }
+        });
+  }
+
+  private static char weightClass(String letter) {
+    if (letter.length() != 1 || !"ABCDabcd".contains(letter)) {
+      throw Errors.invalidArgument("the weight of words is A, B, C or D, not " + letter);
+    }
+    return Character.toUpperCase(letter.charAt(0));
+  }
+
+  /** The indexes of the words that an argument names. It is a text or an array of them. */
+  private static BitSet named(StoredWords words, Arguments args, int argument, int row) {
+    boolean one = args.type(argument).component() == null;
+    BitSet indexes = new BitSet();
+    for (String word :
+        one ? List.of(args.string(argument, row)) : texts(args, argument, row, true)) {
+      int index = words.indexOf(word);
+      if (index >= 0) {
+        indexes.set(index);
+      }
+    }
+    return indexes;
   }
 
   static RowFunction stripped(Arguments args) {
-    return giving(row -> WordList.of(first(args, row).words()));
+    return editing(
+        args,
+        (words, _, key) -> {
+          for (int i = 0; i < words.size(); i++) {
+            words.copyWord(i, key);
+          }
+        });
   }
 
   static RowFunction without(Arguments args) {
-    boolean one = args.type(1).component() == null;
-    return giving(row ->
-        first(args, row).without(one ? List.of(args.string(1, row)) : texts(args, 1, row, true)));
+    return editing(
+        args,
+        (words, row, key) -> {
+          BitSet removed = named(words, args, 1, row);
+          for (int i = removed.nextClearBit(0); i < words.size(); i = removed.nextClearBit(i + 1)) {
+            words.copy(i, key);
+          }
+        });
   }
 
   static RowFunction filtered(Arguments args) {
-    return giving(row -> first(args, row).filtered(texts(args, 1, row, false)));
+    return editing(
+        args,
+        (words, row, key) -> {
+          StringBuilder letters = new StringBuilder();
+          texts(args, 1, row, false).forEach(letter -> letters.append(weightClass(letter)));
+          String classes = letters.toString();
+          for (int i = 0; i < words.size(); i++) {
+            words.copyOfClasses(i, classes, key);
+          }
+        });
   }
 
   static RowFunction joined(Arguments args) {
@@ -164,7 +212,8 @@ final class TsVectorFunctions {
   }
 
   static RowFunction length(Arguments args) {
-    return (row, out) -> out.appendLong(first(args, row).size());
+    IntFunction<StoredWords> words = stored(args, 0);
+    return (row, out) -> out.appendLong(words.apply(row).size());
   }
 
   /** The elements of a text array; a NULL among them is skipped, or raises 22004. */
@@ -185,26 +234,28 @@ final class TsVectorFunctions {
 
   /** A row for each word, with its positions and their weights; those are NULL if it has none. */
   static RowFunction entries(Arguments args) {
+    IntFunction<StoredWords> stored = stored(args, 0);
     return (row, out) -> {
-      WordList list = WordList.read(args.string(0, row));
-      for (String word : list.words()) {
-        Map<Integer, Character> places = list.positions(word);
-        @Nullable Object[] fields = {
-          word.getBytes(StandardCharsets.UTF_8),
-          places.isEmpty()
-              ? null
-              : places.keySet().stream()
-                  .map(position -> (long) Math.min(position, Short.MAX_VALUE))
-                  .toArray(),
-          places.isEmpty()
-              ? null
-              : places.values().stream()
-                  .map(weight -> new byte[] {(byte) weight.charValue()})
-                  .toArray()
-        };
-        BoxedValues.append(out.elements(), RowCodec.box(fields, out.elements().type()));
+      StoredWords words = stored.apply(row);
+      for (int i = 0; i < words.size(); i++) {
+        BoxedValues.append(
+            out.elements(), RowCodec.box(fields(words.places(i)), out.elements().type()));
       }
       out.endArray();
+    };
+  }
+
+  private static @Nullable Object[] fields(WordPlaces places) {
+    Object[] positions = new Object[places.count()];
+    Object[] classes = new Object[positions.length];
+    for (int i = 0; i < positions.length; i++) {
+      positions[i] = (long) Math.min(places.position(i), Short.MAX_VALUE);
+      classes[i] = new byte[] {(byte) places.weightClass(i)};
+    }
+    return new @Nullable Object[] {
+      places.word().getBytes(StandardCharsets.UTF_8),
+      positions.length == 0 ? null : positions,
+      positions.length == 0 ? null : classes
     };
   }
 }

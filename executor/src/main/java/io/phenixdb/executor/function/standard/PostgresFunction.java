@@ -24,6 +24,7 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.TsQueries;
 import io.phenixdb.storage.index.text.TsRewrite;
@@ -125,7 +126,11 @@ public enum PostgresFunction implements ComputedFunction {
                           args.prepared(2, row, TsQueries::read))
                       .apply(args.prepared(0, row, TsQueries::read))
                       .text();
-          case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
+          case TS_LEXIZE ->
+              (args, row) ->
+                  WordList.of(
+                          args.prepared(0, row, PostgresFunction::dictionary), args.string(1, row))
+                      .words();
         };
     return function.appending();
   }
@@ -167,10 +172,10 @@ public enum PostgresFunction implements ComputedFunction {
     return (bytes.length == width ? new BigInteger(bytes) : new BigInteger(1, bytes)).longValue();
   }
 
-  private static List<String> lexemes(String dictionary, String word) {
+  private static TextAnalyzer dictionary(String dictionary) {
     int end =
         dictionary.length() - (dictionary.endsWith(STEMMER_SUFFIX) ? STEMMER_SUFFIX.length() : 0);
-    return WordList.of(TextLanguage.of(dictionary.substring(0, end)).analyzer(), word).words();
+    return TextLanguage.of(dictionary.substring(0, end)).analyzer();
   }
 
   private static String firstByte(String text) {

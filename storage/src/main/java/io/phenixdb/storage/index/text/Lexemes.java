@@ -74,12 +74,41 @@ public final class Lexemes {
 
   /** A word in quotes. */
   public static String quoted(String word) {
-    return "'" + word.replace("\\", "\\\\").replace("'", "''") + "'";
+    return quote(word, new StringBuilder()).toString();
+  }
+
+  /** Appends a word in quotes, and returns the builder. */
+  static StringBuilder quote(String word, StringBuilder out) {
+    String escaped = isPlain(word) ? word : word.replace("\\", "\\\\").replace("'", "''");
+    return out.append('\'').append(escaped).append('\'');
+  }
+
+  /** Whether a word has no quote and no backslash. For short words a loop is the quickest test. */
+  private static boolean isPlain(String word) {
+    for (int i = 0; i < word.length(); i++) {
+      if (word.charAt(i) == '\'' || word.charAt(i) == '\\') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The position behind the word in quotes that starts at one, or that start if it has no end. */
+  static int afterQuoted(String text, int start) {
+    int at = start + 1;
+    while (at < text.length()) {
+      char c = text.charAt(at);
+      if (c == '\'' && (at + 1 == text.length() || text.charAt(at + 1) != '\'')) {
+        return at + 1;
+      }
+      at += c == '\'' || c == '\\' ? 2 : 1;
+    }
+    return start;
   }
 
   /** The word that stood in quotes, or without any: a backslash escapes the next character. */
   public static String unescaped(String written, boolean quoted) {
-    if (written.indexOf('\\') < 0 && written.indexOf('\'') < 0) {
+    if (isPlain(written)) {
       return written;
     }
     StringBuilder word = new StringBuilder(written.length());

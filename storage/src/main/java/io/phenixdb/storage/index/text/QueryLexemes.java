@@ -7,9 +7,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the pieces of one query's text into lexemes, and bounds their number. */
 final class QueryLexemes {
@@ -22,17 +24,19 @@ final class QueryLexemes {
     void analyze(String text, ObjIntConsumer<String> wordAndPosition);
   }
 
-  private final Analyzer analyzer;
+  /** Null if each piece is a word as it is indexed. */
+  private final @Nullable Analyzer analyzer;
+
   private int count;
 
-  QueryLexemes(Analyzer analyzer) {
+  QueryLexemes(@Nullable Analyzer analyzer) {
     this.analyzer = analyzer;
   }
 
   /** The words of a piece, each once at most if there are too many, joined by AND. */
   TsQuery all(String piece) {
     List<String> words = new ArrayList<>();
-    analyzer.analyze(piece, (word, _) -> words.add(word));
+    Objects.requireNonNull(analyzer).analyze(piece, (word, _) -> words.add(word));
     TsQuery query = new TsQuery.Empty();
     for (String word : words.size() > MAX_WORDS ? new LinkedHashSet<>(words) : words) {
       query = TsQuery.simplified(new TsQuery.And(query, lexeme(word, false, "")));
@@ -42,6 +46,9 @@ final class QueryLexemes {
 
   /** The words of a piece as a phrase; of several forms of a word the first one counts. */
   QueryFragment phrase(String piece, boolean prefix, String classes) {
+    if (analyzer == null) {
+      return QueryFragment.of(lexeme(piece, prefix, classes));
+    }
     SortedMap<Integer, String> words = new TreeMap<>();
     analyzer.analyze(piece, (word, position) -> words.putIfAbsent(position, word));
     if (words.isEmpty() && prefix && piece.codePoints().anyMatch(Character::isLetterOrDigit)) {

@@ -51,6 +51,9 @@ public final class TextAnalyzer {
   /** Null where the texts are lists of words already. */
   private final @Nullable Analyzer analyzer;
 
+  /** Null until {@link #withoutStemming} is called. Threads that race make equal ones. */
+  private volatile @Nullable TextAnalyzer unstemming;
+
   /** The analyzer of {@code to_tsvector}, which skips markup and does not normalize. */
   TextAnalyzer(TextLanguage language) {
     this(language, true, true, null);
@@ -113,7 +116,12 @@ public final class TextAnalyzer {
 
   /** An analyzer that splits words as this one does, and that has no stems and no stop words. */
   public TextAnalyzer withoutStemming() {
-    return new TextAnalyzer(TextLanguage.SIMPLE, skipsMarkup, splitsWords, null);
+    TextAnalyzer known = unstemming;
+    if (known == null) {
+      known = new TextAnalyzer(TextLanguage.SIMPLE, skipsMarkup, splitsWords, null);
+      unstemming = known;
+    }
+    return known;
   }
 
   /** The language of the texts. */

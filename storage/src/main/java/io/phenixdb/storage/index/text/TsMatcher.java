@@ -1,7 +1,6 @@
 package io.phenixdb.storage.index.text;
 
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,13 +49,10 @@ public final class TsMatcher {
   private TsMatcher() {}
 
   /** Whether words match. A word without positions has every weight class, and is in no phrase. */
-  public static boolean matches(TsQuery query, WordList words) {
+  public static boolean matches(TsQuery query, Words words) {
     return switch (query) {
       case TsQuery.Empty _ -> false;
-      case TsQuery.Lexeme lexeme ->
-          words.find(lexeme.word(), lexeme.prefix()).values().stream()
-              .anyMatch(
-                  places -> places.isEmpty() || places.values().stream().anyMatch(lexeme::accepts));
+      case TsQuery.Lexeme lexeme -> occurs(lexeme, words);
       case TsQuery.Not not -> !matches(not.operand(), words);
       case TsQuery.And and -> matches(and.left(), words) && matches(and.right(), words);
       case TsQuery.Or or -> matches(or.left(), words) || matches(or.right(), words);
@@ -67,8 +63,21 @@ public final class TsMatcher {
     };
   }
 
+  private static boolean occurs(TsQuery.Lexeme lexeme, Words words) {
+    for (WordPlaces places : words.find(lexeme)) {
+      boolean accepted = places.count() == 0;
+      for (int i = 0; i < places.count() && !accepted; i++) {
+        accepted = lexeme.accepts(places.weightClass(i));
+      }
+      if (accepted) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Null if the answer depends on a word without positions. */
-  private static @Nullable Matches positions(TsQuery query, WordList words) {
+  private static @Nullable Matches positions(TsQuery query, Words words) {
     return switch (query) {
       case TsQuery.Empty _ -> new Matches(Set.of(), false, 0);
       case TsQuery.Lexeme lexeme -> positionsOf(lexeme, words);
@@ -84,17 +93,17 @@ public final class TsMatcher {
     };
   }
 
-  private static @Nullable Matches positionsOf(TsQuery.Lexeme lexeme, WordList words) {
+  private static @Nullable Matches positionsOf(TsQuery.Lexeme lexeme, Words words) {
     Set<Integer> ends = new HashSet<>();
-    for (Map<Integer, Character> places : words.find(lexeme.word(), lexeme.prefix()).values()) {
-      if (places.isEmpty()) {
+    for (WordPlaces places : words.find(lexeme)) {
+      if (places.count() == 0) {
         return null;
       }
-      places.forEach((position, weightClass) -> {
-        if (lexeme.accepts(weightClass)) {
-          ends.add(position);
+      for (int i = 0; i < places.count(); i++) {
+        if (lexeme.accepts(places.weightClass(i))) {
+          ends.add(places.position(i));
         }
-      });
+      }
     }
     return new Matches(ends, false, 0);
   }

@@ -26,8 +26,7 @@ public final class TsQueries {
 
   /** Reads the text form, whose words are as they are indexed; 42601 if it is malformed. */
   public static TsQuery read(String text) {
-    return new TsQueryParser(text, new QueryLexemes((word, words) -> words.accept(word, 0)))
-        .parse();
+    return new TsQueryParser(text, new QueryLexemes(null)).parse();
   }
 
   /** {@code to_tsquery}: the same syntax, with words that are analyzed. */

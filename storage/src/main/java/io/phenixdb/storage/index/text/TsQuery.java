@@ -110,7 +110,7 @@ public sealed interface TsQuery {
 
   /** The text form, such as {@code 'cat' & !'dog':*}. */
   default String text() {
-    StringBuilder out = new StringBuilder();
+    StringBuilder out = new StringBuilder(64);
     write(this, 0, out);
     return out.toString();
   }
@@ -118,13 +118,18 @@ public sealed interface TsQuery {
   /** Writes a part, in parentheses if its operator binds less tightly than is asked for. */
   private static void write(TsQuery query, int minPrecedence, StringBuilder out) {
     int precedence = precedence(query);
-    out.append(precedence < minPrecedence ? "( " : "");
+    if (precedence < minPrecedence) {
+      write(query, precedence, out.append("( "));
+      out.append(" )");
+      return;
+    }
     switch (query) {
       case Empty _ -> {}
       case Lexeme lexeme -> {
-        String suffix = (lexeme.prefix() ? "*" : "") + lexeme.classes();
-        out.append(Lexemes.quoted(lexeme.word()));
-        out.append(suffix.isEmpty() ? "" : ":").append(suffix);
+        Lexemes.quote(lexeme.word(), out);
+        if (lexeme.prefix() || !lexeme.classes().isEmpty()) {
+          out.append(lexeme.prefix() ? ":*" : ":").append(lexeme.classes());
+        }
       }
       case Not not -> write(not.operand(), precedence, out.append('!'));
       case Binary operator -> {
@@ -133,7 +138,6 @@ public sealed interface TsQuery {
         write(operator.right(), operator instanceof Follows ? precedence + 1 : precedence, out);
       }
     }
-    out.append(precedence < minPrecedence ? " )" : "");
   }
 
   private static int precedence(TsQuery query) {

@@ -3,11 +3,6 @@ package io.phenixdb.storage.index.text;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reads {@code word & (other | start:*) & !third <-> fourth:A} by recursive descent. {@code !}
@@ -15,12 +10,7 @@ import java.util.stream.Stream;
  */
 final class TsQueryParser {
   private static final int MAX_NESTING = 100;
-  private static final Pattern DISTANCE = Pattern.compile("<(-|\\d{1,9})>");
-  private static final Pattern WORD =
-      Pattern.compile(
-          "(?:(?!''(?!'))"
-              + Lexemes.QUOTED
-              + "|((?!')(?:[^\\s&|!()<:\\\\]++|\\\\[\\s\\S]?)++))(?::([A-Da-d*]*+))?");
+  private static final int MAX_DISTANCE_DIGITS = 9;
 
   private final String text;
   private final QueryLexemes lexemes;
@@ -61,14 +51,25 @@ final class TsQueryParser {
 
   private QueryFragment sequence(int depth) {
     QueryFragment query = operand(depth);
-    Matcher operator = DISTANCE.matcher(text);
-    while (operator.region(at, text.length()).lookingAt()) {
-      at = operator.end();
+    for (int end = afterDistance(); end > at; end = afterDistance()) {
+      int distance = charAt(at + 1) == '-' ? 1 : Integer.parseInt(text, at + 1, end - 1, 10);
+      at = end;
       skipBlanks();
-      int distance = operator.group(1).equals("-") ? 1 : Integer.parseInt(operator.group(1));
       query = query.followedBy(operand(depth), TsQueries.requireDistance(distance));
     }
     return query;
+  }
+
+  /** The position behind {@code <->} or {@code <2>}, or the present one if neither follows. */
+  private int afterDistance() {
+    if (charAt(at) != '<') {
+      return at;
+    }
+    int end = at + 1;
+    while (end <= at + MAX_DISTANCE_DIGITS && charAt(end) >= '0' && charAt(end) <= '9') {
+      end++;
+    }
+    return text.startsWith("<->", at) ? at + 3 : end > at + 1 && charAt(end) == '>' ? end + 1 : at;
   }
 
   private QueryFragment operand(int depth) {
@@ -91,27 +92,61 @@ final class TsQueryParser {
   }
 
   private QueryFragment word() {
-    Matcher word = WORD.matcher(text).region(at, text.length());
-    if (!word.lookingAt()) {
+    boolean quoted = charAt(at) == '\'';
+    int end = quoted ? Lexemes.afterQuoted(text, at) : afterPlainWord();
+    int quote = quoted ? 1 : 0;
+    if (end <= at + 2 * quote) {
       throw syntax(
           at == text.length()
               ? "it ends where a word is expected"
               : "there is no word before \"" + text.substring(at) + "\"");
     }
-    at = word.end();
+    String piece = Lexemes.unescaped(text.substring(at + quote, end - quote), quoted);
+    at = end;
+    String marks = marks();
     skipBlanks();
-    String suffix = Objects.requireNonNullElse(word.group(3), "").toUpperCase(Locale.ROOT);
-    String classes =
-        Stream.of("A", "B", "C", "D").filter(suffix::contains).collect(Collectors.joining());
-    String piece =
-        word.group(1) == null
-            ? Lexemes.unescaped(word.group(2), false)
-            : Lexemes.unescaped(word.group(1), true);
-    return lexemes.phrase(piece, suffix.contains("*"), classes);
+    return lexemes.phrase(piece, marks.indexOf('*') >= 0, marks.isEmpty() ? "" : classes(marks));
+  }
+
+  private int afterPlainWord() {
+    int end = at;
+    for (int c = charAt(end);
+        c >= 0 && !WordListScanner.isBlank(c) && "&|!()<:".indexOf(c) < 0;
+        c = charAt(end)) {
+      end = Math.min(text.length(), end + (c == '\\' ? 2 : 1));
+    }
+    return end;
+  }
+
+  /** Reads the weight classes and asterisks that follow a word after a colon. */
+  private String marks() {
+    if (charAt(at) != ':') {
+      return "";
+    }
+    int start = ++at;
+    while (at < text.length() && "*ABCDabcd".indexOf(text.charAt(at)) >= 0) {
+      at++;
+    }
+    return text.substring(start, at).toUpperCase(Locale.ROOT);
+  }
+
+  private static String classes(String marks) {
+    StringBuilder classes = new StringBuilder();
+    for (char letter = 'A'; letter <= WordList.LEAST_CLASS; letter++) {
+      if (marks.indexOf(letter) >= 0) {
+        classes.append(letter);
+      }
+    }
+    return classes.toString();
+  }
+
+  /** The character at a position, or -1 behind the text. */
+  private int charAt(int position) {
+    return position < text.length() ? text.charAt(position) : -1;
   }
 
   private boolean take(char wanted) {
-    boolean found = at < text.length() && text.charAt(at) == wanted;
+    boolean found = charAt(at) == wanted;
     if (found) {
       at++;
       skipBlanks();

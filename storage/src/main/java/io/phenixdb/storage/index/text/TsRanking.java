@@ -1,17 +1,11 @@
 package io.phenixdb.storage.index.text;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * PostgreSQL's two measures of how well the words of a text fit a query. Neither uses document
@@ -38,8 +32,20 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
 
   private static final double DISTANT_PAIR = 1e-16;
 
+  /** What a pair of words counts, by their distance. */
+  private static final double[] CLOSENESS =
+      IntStream.rangeClosed(0, MAX_PROXIMITY).mapToDouble(TsRanking::closeness).toArray();
+
   /** An occurrence of one of the query's words. */
-  private record Occurrence(int position, String word, char weightClass) {}
+  private record Occurrence(int position, String word, char weightClass)
+      implements Comparable<Occurrence> {
+    @Override
+    public int compareTo(Occurrence other) {
+      int order =
+          position != other.position ? position - other.position : other.weightClass - weightClass;
+      return order != 0 ? order : word.compareTo(other.word);
+    }
+  }
 
   /** Copies the list. */
   public TsRanking {
@@ -49,12 +55,8 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
   /**
    * {@code ts_rank}: by the proximity of the words for AND and phrases, else by their frequency.
    */
-  public double rank(TsQuery query, WordList words) {
-    List<TsQuery.Lexeme> lexemes =
-        query.lexemes().stream()
-            .map(each -> new TsQuery.Lexeme(each.word(), each.prefix(), ""))
-            .distinct()
-            .toList();
+  public double rank(TsQuery query, Words words) {
+    List<TsQuery.Lexeme> lexemes = distinct(query.lexemes());
     if (lexemes.isEmpty() || words.size() == 0) {
       return 0;
     }
@@ -64,16 +66,29 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
     return normalized(has(1) ? rank / log2(words.length() + 1) : rank, words);
   }
 
+  /** The first of each word and of each prefix; weight classes do not tell them apart. */
+  private static List<TsQuery.Lexeme> distinct(List<TsQuery.Lexeme> lexemes) {
+    if (lexemes.size() == 1
+        || (lexemes.size() == 2 && !lexemes.get(0).word().equals(lexemes.get(1).word()))) {
+      return lexemes;
+    }
+    Set<TsQuery.Lexeme> distinct = new LinkedHashSet<>();
+    lexemes.forEach(each -> distinct.add(new TsQuery.Lexeme(each.word(), each.prefix(), "")));
+    return List.copyOf(distinct);
+  }
+
   /** The n-th occurrence of a word counts 1/n² of its weight, except for the heaviest one. */
-  private double frequency(List<TsQuery.Lexeme> lexemes, WordList words) {
+  private double frequency(List<TsQuery.Lexeme> lexemes, Words words) {
     double rank = 0;
     for (TsQuery.Lexeme lexeme : lexemes) {
-      for (Map<Integer, Character> places : words.find(lexeme.word(), lexeme.prefix()).values()) {
-        List<Character> classes = places.isEmpty() ? List.of('D') : List.copyOf(places.values());
-        List<Double> counted = classes.stream().map(this::weight).toList();
-        int heaviest = counted.indexOf(Collections.max(counted));
-        for (int i = 0; i < counted.size(); i++) {
-          rank += i == heaviest ? counted.get(i) : counted.get(i) / ((i + 1.0) * (i + 1.0));
+      for (WordPlaces places : words.find(lexeme)) {
+        int heaviest = 0;
+        for (int i = 1; i < places.count(); i++) {
+          heaviest = weight(places, i) > weight(places, heaviest) ? i : heaviest;
+        }
+        rank += places.count() == 0 ? weight(WordList.LEAST_CLASS) : 0;
+        for (int i = 0; i < places.count(); i++) {
+          rank += weight(places, i) / (i == heaviest ? 1 : (i + 1.0) * (i + 1.0));
         }
       }
     }
@@ -81,32 +96,42 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
   }
 
   /** Each pair of occurrences of two words is an independent chance that the text fits. */
-  private double proximity(List<TsQuery.Lexeme> lexemes, WordList words) {
+  private double proximity(List<TsQuery.Lexeme> lexemes, Words words) {
     double miss = 1;
-    int found = 0;
-    NavigableMap<Integer, Character> earlier = new TreeMap<>();
+    WordPlaces earlier = null;
+    double least = NO_PAIR;
     for (TsQuery.Lexeme lexeme : lexemes) {
-      Map<Integer, Character> own = new HashMap<>();
-      Collection<SortedMap<Integer, Character>> matches =
-          words.find(lexeme.word(), lexeme.prefix()).values();
-      matches.forEach(own::putAll);
-      found += matches.isEmpty() ? 0 : 1;
-      for (Map.Entry<Integer, Character> place : own.entrySet()) {
+      WordPlaces own = null;
+      for (WordPlaces places : words.find(lexeme)) {
         cancellation.run();
-        int at = place.getKey();
-        for (Map.Entry<Integer, Character> near :
-            earlier.subMap(at - MAX_PROXIMITY, at + MAX_PROXIMITY + 1).entrySet()) {
-          miss *=
-              1
-                  - Math.sqrt(
-                      weight(place.getValue())
-                          * weight(near.getValue())
-                          * closeness(Math.abs(at - near.getKey())));
-        }
+        own = own == null ? places : own.overlaid(places);
       }
-      earlier.putAll(own);
+      if (own != null && earlier != null) {
+        miss *= chanceOfNoPair(own, earlier);
+        earlier = earlier.overlaid(own);
+        least = DISTANT_PAIR;
+      } else if (own != null) {
+        earlier = own;
+      }
     }
-    return Math.max(1 - miss, found > 1 ? DISTANT_PAIR : NO_PAIR);
+    return Math.max(1 - miss, least);
+  }
+
+  private double chanceOfNoPair(WordPlaces own, WordPlaces earlier) {
+    double miss = 1;
+    int first = 0;
+    for (int i = 0; i < own.count(); i++) {
+      int at = own.position(i);
+      while (first < earlier.count() && earlier.position(first) < at - MAX_PROXIMITY) {
+        first++;
+      }
+      for (int k = first; k < earlier.count() && earlier.position(k) <= at + MAX_PROXIMITY; k++) {
+        double closeness = CLOSENESS[Math.abs(at - earlier.position(k))];
+        miss *= 1 - Math.sqrt(weight(own, i) * weight(earlier, k) * closeness);
+      }
+      cancellation.run();
+    }
+    return miss;
   }
 
   private static double closeness(int distance) {
@@ -118,7 +143,7 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
    * shortest stretch of the text that matches. It counts the harmonic mean of its words' weights,
    * divided by one more than the number of other words in it.
    */
-  public double coverDensity(TsQuery query, WordList words) {
+  public double coverDensity(TsQuery query, Words words) {
     List<Occurrence> all = occurrences(query, words);
     double rank = 0;
     List<Double> centers = new ArrayList<>();
@@ -126,7 +151,10 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
     for (int last = reach(query, all, 0, 1); last >= 0; last = reach(query, all, from, 1)) {
       int first = Math.max(from, reach(query, all, last, -1));
       List<Occurrence> cover = all.subList(first, last + 1);
-      double inverses = cover.stream().mapToDouble(each -> 1 / weight(each.weightClass())).sum();
+      double inverses = 0;
+      for (Occurrence each : cover) {
+        inverses += 1 / weight(each.weightClass());
+      }
       int noise = cover.getLast().position() - cover.getFirst().position() - (last - first);
       rank += cover.size() / inverses / (1 + (noise < 0 ? Math.floorDiv(last - first, 2) : noise));
       centers.add((cover.getFirst().position() + cover.getLast().position()) / 2.0);
@@ -141,20 +169,16 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
     return rank == 0 ? 0 : normalized(has(1) ? rank / Math.log(words.length() + 1.0) : rank, words);
   }
 
-  private static List<Occurrence> occurrences(TsQuery query, WordList words) {
-    Set<Occurrence> all =
-        new TreeSet<>(
-            Comparator.comparingInt(Occurrence::position)
-                .thenComparing(Occurrence::weightClass, Comparator.reverseOrder())
-                .thenComparing(Occurrence::word));
+  private static List<Occurrence> occurrences(TsQuery query, Words words) {
+    Set<Occurrence> all = new TreeSet<>();
     for (TsQuery.Lexeme lexeme : query.lexemes()) {
-      words
-          .find(lexeme.word(), lexeme.prefix())
-          .forEach((word, places) ->
-              places.entrySet().stream()
-                  .filter(place -> lexeme.accepts(place.getValue()))
-                  .forEach(
-                      place -> all.add(new Occurrence(place.getKey(), word, place.getValue()))));
+      for (WordPlaces places : words.find(lexeme)) {
+        for (int i = 0; i < places.count(); i++) {
+          if (lexeme.accepts(places.weightClass(i))) {
+            all.add(new Occurrence(places.position(i), places.word(), places.weightClass(i)));
+          }
+        }
+      }
     }
     return List.copyOf(all);
   }
@@ -172,7 +196,7 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
     return -1;
   }
 
-  private double normalized(double rank, WordList words) {
+  private double normalized(double rank, Words words) {
     double result = rank;
     result /= has(2) ? words.length() : 1;
     result /= has(8) ? words.size() : 1;
@@ -182,6 +206,10 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
 
   private boolean has(int flag) {
     return (normalization & flag) != 0;
+  }
+
+  private double weight(WordPlaces places, int index) {
+    return weight(places.weightClass(index));
   }
 
   private double weight(char weightClass) {

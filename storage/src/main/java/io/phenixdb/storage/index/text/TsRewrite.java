@@ -2,9 +2,7 @@ package io.phenixdb.storage.index.text;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,30 +33,42 @@ public record TsRewrite(TsQuery target, TsQuery substitute) {
       TsQuery.Binary chain, BiFunction<TsQuery, TsQuery, TsQuery.Binary> operator) {
     List<TsQuery> rest =
         chain.getClass() == target.getClass() ? without(chain, (TsQuery.Binary) target) : null;
-    return Stream.concat(
-            (rest == null ? operands(chain) : rest.stream()).map(this::apply),
-            Stream.ofNullable(rest == null ? null : substitute))
-        .reduce(
-            new TsQuery.Empty(), (left, right) -> TsQuery.simplified(operator.apply(left, right)));
+    List<TsQuery> parts = rest == null ? operands(chain, new ArrayList<>()) : rest;
+    parts.replaceAll(this::apply);
+    if (rest != null) {
+      parts.add(substitute);
+    }
+    TsQuery result = new TsQuery.Empty();
+    for (TsQuery part : parts) {
+      result = TsQuery.simplified(operator.apply(result, part));
+    }
+    return result;
   }
 
-  private static Stream<TsQuery> operands(TsQuery.Binary chain) {
-    return Stream.of(chain.left(), chain.right())
-        .flatMap(side ->
-            side.getClass() == chain.getClass()
-                ? operands((TsQuery.Binary) side)
-                : Stream.of(side));
+  /** Adds the operands of a chain to a list, and returns that. */
+  private static List<TsQuery> operands(TsQuery.Binary chain, List<TsQuery> out) {
+    for (TsQuery side : new TsQuery[] {chain.left(), chain.right()}) {
+      if (side.getClass() == chain.getClass()) {
+        operands((TsQuery.Binary) side, out);
+      } else {
+        out.add(side);
+      }
+    }
+    return out;
   }
 
   /** The operands of a chain that another one lacks; null unless it has all of the other's. */
   private static @Nullable List<TsQuery> without(TsQuery.Binary chain, TsQuery.Binary part) {
-    List<TsQuery> rest = new ArrayList<>(operands(chain).toList());
-    for (TsQuery wanted : operands(part).toList()) {
-      Optional<TsQuery> found = rest.stream().filter(each -> areEqual(each, wanted)).findFirst();
-      if (found.isEmpty()) {
+    List<TsQuery> rest = operands(chain, new ArrayList<>());
+    for (TsQuery wanted : operands(part, new ArrayList<>())) {
+      int found = 0;
+      while (found < rest.size() && !areEqual(rest.get(found), wanted)) {
+        found++;
+      }
+      if (found == rest.size()) {
         return null;
       }
-      rest.remove(found.get());
+      rest.remove(found);
     }
     return rest;
   }

@@ -4,20 +4,18 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The words of a text with their positions, which count from 1: PostgreSQL's {@code tsvector},
  * written {@code 'cat':2A,5 'mat':7}. A letter after a position is its weight class, from A
  * (highest) to D (the default, which is omitted). Confined to one thread.
  */
-public final class WordList {
+public final class WordList implements Words {
   static final char LEAST_CLASS = 'D';
 
   /** So far apart are words without a position, and behind all that have one. */
@@ -25,8 +23,7 @@ public final class WordList {
 
   private static final int FIRST_WITHOUT_POSITION = 1 << 24;
 
-  /** The classes of each word by its positions. */
-  private final SortedMap<String, SortedMap<Integer, Character>> words = new TreeMap<>();
+  private final SortedMap<String, WordPlaces> words = new TreeMap<>();
 
   private WordList() {}
 
@@ -62,7 +59,7 @@ public final class WordList {
   /** Words without positions. */
   public static WordList of(Collection<String> words) {
     WordList list = new WordList();
-    words.forEach(word -> list.words.put(word, new TreeMap<>()));
+    words.forEach(list::placesOf);
     return list;
   }
 
@@ -72,8 +69,8 @@ public final class WordList {
    * @throws DatabaseException 42601 when it is none
    */
   public static WordList read(String text) {
-    WordList list = new WordList();
-    if (!text.substring(list.take(text)).isBlank()) {
+    WordList list = readOrNull(text);
+    if (list == null) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR,
           "\""
@@ -81,6 +78,12 @@ public final class WordList {
               + "\" is no list of words with positions; make one with to_tsvector");
     }
     return list;
+  }
+
+  /** Reads a list, or returns null if the text is none. */
+  public static @Nullable WordList readOrNull(String text) {
+    WordList list = new WordList();
+    return text.substring(list.take(text)).isBlank() ? list : null;
   }
 
   /** As much of a text as is a list: an index cannot refuse what is committed. */
@@ -95,73 +98,50 @@ public final class WordList {
     return WordListScanner.scan(
         text,
         new WordListScanner.Receiver() {
-          private SortedMap<Integer, Character> places = Collections.emptySortedMap();
+          private WordPlaces places = new WordPlaces("");
 
           @Override
           public void word(String word) {
-            places = words.computeIfAbsent(word, _ -> new TreeMap<>());
+            places = placesOf(word);
           }
 
           @Override
           public void position(int position, char weightClass) {
-            places.merge(position, weightClass, WordList::higher);
+            places.add(position, weightClass);
           }
         });
   }
 
-  private static Character higher(Character one, Character other) {
-    return one < other ? one : other;
+  private WordPlaces placesOf(String word) {
+    return words.computeIfAbsent(word, WordPlaces::new);
   }
 
   void add(String word, int position, char weightClass) {
-    words
-        .computeIfAbsent(word, first -> new TreeMap<>())
-        .merge(position, weightClass, WordList::higher);
-  }
-
-  /**
-   * Gives all positions a class.
-   *
-   * @throws DatabaseException 22023 when it is none of A, B, C and D
-   */
-  public WordList withClass(String weightClass) {
-    return withClass(weightClass, words.keySet());
-  }
-
-  /** The same for the positions of some words. */
-  public WordList withClass(String weightClass, Collection<String> chosen) {
-    char letter = weightClass(weightClass);
-    for (String word : chosen) {
-      find(word, false).values().forEach(places -> places.replaceAll((position, old) -> letter));
-    }
-    return this;
-  }
-
-  private static char weightClass(String letter) {
-    if (letter.length() != 1 || !"ABCDabcd".contains(letter)) {
-      throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT, "the weight of words is A, B, C or D, not " + letter);
-    }
-    return letter.toUpperCase(Locale.ROOT).charAt(0);
+    placesOf(word).add(position, weightClass);
   }
 
   /** Adds the words of a text that follows this one. */
   public WordList followedBy(WordList next) {
-    int last = 0;
-    for (SortedMap<Integer, Character> places : words.values()) {
-      last = places.isEmpty() ? last : Math.max(last, places.lastKey());
+    int shift = 0;
+    for (WordPlaces places : words.values()) {
+      shift = places.count() == 0 ? shift : Math.max(shift, places.position(places.count() - 1));
     }
-    int shift = last;
-    next.words.forEach((word, places) -> {
-      words.computeIfAbsent(word, first -> new TreeMap<>());
-      places.forEach((position, weightClass) -> add(word, position + shift, weightClass));
-    });
+    for (WordPlaces added : next.words.values()) {
+      WordPlaces places = placesOf(added.word());
+      for (int i = 0; i < added.count(); i++) {
+        places.add(added.position(i) + shift, added.weightClass(i));
+      }
+    }
     return this;
   }
 
-  /** The positions and classes of a word, or of all words that start with it, by word. */
-  SortedMap<String, SortedMap<Integer, Character>> find(String word, boolean prefix) {
-    return words.subMap(word, word + (prefix ? Character.MAX_VALUE : Character.MIN_VALUE));
+  @Override
+  public List<WordPlaces> find(TsQuery.Lexeme lexeme) {
+    String word = lexeme.word();
+    if (lexeme.prefix()) {
+      return List.copyOf(words.subMap(word, word + Character.MAX_VALUE).values());
+    }
+    return words.get(word) instanceof WordPlaces places ? List.of(places) : List.of();
   }
 
   /** The distinct words in their order. */
@@ -169,38 +149,24 @@ public final class WordList {
     return List.copyOf(words.keySet());
   }
 
-  /** The weight classes of a word by its positions, in their order. */
-  public Map<Integer, Character> positions(String word) {
-    return Collections.unmodifiableMap(words.getOrDefault(word, Collections.emptySortedMap()));
-  }
-
-  /** The number of distinct words. */
+  @Override
   public int size() {
     return words.size();
   }
 
-  /** The number of occurrences; a word without positions counts once. */
-  int length() {
-    return words.values().stream().mapToInt(places -> Math.max(1, places.size())).sum();
+  @Override
+  public int length() {
+    return words.values().stream().mapToInt(places -> Math.max(1, places.count())).sum();
+  }
+
+  /** Whether every word has a position. */
+  public boolean isPlaced() {
+    return words.values().stream().allMatch(places -> places.count() > 0);
   }
 
   /** Adds a word at a position. */
   public WordList with(String word, int position) {
     add(word, position, LEAST_CLASS);
-    return this;
-  }
-
-  /** Removes words. */
-  public WordList without(Collection<String> removed) {
-    removed.forEach(words::remove);
-    return this;
-  }
-
-  /** Keeps the positions of some classes only, and the words that have such a position. */
-  public WordList filtered(Collection<String> classes) {
-    List<Character> kept = classes.stream().map(WordList::weightClass).toList();
-    words.values().forEach(places -> places.values().retainAll(kept));
-    words.values().removeIf(Map::isEmpty);
     return this;
   }
 
@@ -210,10 +176,12 @@ public final class WordList {
   int forEach(WordConsumer consumer) {
     List<Placed> all = new ArrayList<>();
     int unplaced = FIRST_WITHOUT_POSITION;
-    for (Map.Entry<String, SortedMap<Integer, Character>> word : words.entrySet()) {
-      word.getValue().keySet().forEach(position -> all.add(new Placed(word.getKey(), position)));
-      if (word.getValue().isEmpty()) {
-        all.add(new Placed(word.getKey(), unplaced));
+    for (WordPlaces places : words.values()) {
+      for (int i = 0; i < places.count(); i++) {
+        all.add(new Placed(places.word(), places.position(i)));
+      }
+      if (places.count() == 0) {
+        all.add(new Placed(places.word(), unplaced));
         unplaced = Math.min(unplaced + APART, Integer.MAX_VALUE / 4);
       }
     }
@@ -225,17 +193,15 @@ public final class WordList {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    words.forEach((word, places) -> {
-      text.append(text.isEmpty() ? "" : " ").append(Lexemes.quoted(word));
-      char before = ':';
-      for (Map.Entry<Integer, Character> place : places.entrySet()) {
-        text.append(before).append(place.getKey().intValue());
-        if (place.getValue() != LEAST_CLASS) {
-          text.append(place.getValue().charValue());
+    for (WordPlaces places : words.values()) {
+      Lexemes.quote(places.word(), text.isEmpty() ? text : text.append(' '));
+      for (int i = 0; i < places.count(); i++) {
+        text.append(i == 0 ? ':' : ',').append(places.position(i));
+        if (places.weightClass(i) != LEAST_CLASS) {
+          text.append(places.weightClass(i));
         }
-        before = ',';
       }
-    });
+    }
     return text.toString();
   }
 }

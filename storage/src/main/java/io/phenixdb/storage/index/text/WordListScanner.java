@@ -30,7 +30,7 @@ final class WordListScanner {
     while (true) {
       int start = afterBlanks(at);
       boolean quoted = charAt(start) == '\'';
-      int end = quoted ? afterQuoted(start) : afterPlain(start);
+      int end = quoted ? Lexemes.afterQuoted(text, start) : afterPlain(start);
       if (end == start) {
         return at;
       }
@@ -45,7 +45,7 @@ final class WordListScanner {
     return at < text.length() ? text.charAt(at) : -1;
   }
 
-  private static boolean isBlank(int c) {
+  static boolean isBlank(int c) {
     return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
@@ -55,19 +55,6 @@ final class WordListScanner {
       at++;
     }
     return at;
-  }
-
-  /** The position behind the closing quote, or the start if there is none. */
-  private int afterQuoted(int start) {
-    int at = start + 1;
-    while (at < text.length()) {
-      char c = text.charAt(at);
-      if (c == '\'' && charAt(at + 1) != '\'') {
-        return at + 1;
-      }
-      at += c == '\'' || c == '\\' ? 2 : 1;
-    }
-    return start;
   }
 
   private int afterPlain(int start) {

@@ -29,7 +29,7 @@ class WordListTest {
 
   @Test
   void theWordsOfASecondTextFollowThoseOfTheFirst() {
-    WordList title = WordList.of(ENGLISH, "Fat cats").withClass("a");
+    WordList title = WordList.read("fat:1a cat:2A");
     assertEquals("'cat':2A,4 'fat':1A 'x'", title.followedBy(WordList.read("cat:2 x")).toString());
   }
 

@@ -31,6 +31,9 @@ public final class Markup {
 
   /** A text with one blank for each tag. */
   public static String withoutTags(String text) {
+    if (text.indexOf('<') < 0) {
+      return text;
+    }
     Markup markup = new Markup(text);
     StringBuilder out = new StringBuilder();
     for (int at = 0; at < text.length(); ) {
