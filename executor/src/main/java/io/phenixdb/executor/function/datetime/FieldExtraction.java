@@ -113,7 +113,7 @@ final class FieldExtraction {
   }
 
   private static BigDecimal ofZonedTime(DatetimeField field, ZonedTime time) {
-    int offsetSeconds = time.offset().getTotalSeconds();
+    int offsetSeconds = time.offsetSeconds();
     return switch (field) {
       case TIMEZONE -> BigDecimal.valueOf(offsetSeconds);
       case TIMEZONE_HOUR -> BigDecimal.valueOf(offsetSeconds / 3600);

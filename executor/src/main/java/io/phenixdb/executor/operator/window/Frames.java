@@ -190,7 +190,7 @@ final class Frames {
         ZonedTime near = times.apply(other);
         int order =
             Long.compare(near.utcMicros() - own.utcMicros(), sign * amounts.applyAsLong(row));
-        return order != 0 ? order : near.offset().compareTo(own.offset());
+        return order != 0 ? order : Integer.compare(own.offsetSeconds(), near.offsetSeconds());
       };
     } else if (bound.valueColumn() < 0) {
       LongColumn numbers = (LongColumn) keys;

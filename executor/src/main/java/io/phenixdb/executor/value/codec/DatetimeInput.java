@@ -146,7 +146,7 @@ public record DatetimeInput(
       long micros = time(text);
       long day = fields.date() == null ? DateTimes.day(localNow()) : fields.date().toEpochDay();
       long instant = DateTimes.toUtc(DateTimes.plus(DateTimes.midnight(day), micros), textZone);
-      return new ZonedTime(micros, ZonedTime.at(instant, textZone).offset());
+      return new ZonedTime(micros, ZonedTime.at(instant, textZone).offsetSeconds());
     } catch (DatetimeSyntaxException e) {
       throw failure(e, text, DataType.TIMETZ);
     }

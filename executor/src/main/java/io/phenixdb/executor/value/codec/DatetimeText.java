@@ -91,8 +91,19 @@ public final class DatetimeText {
 
   /** An offset without minutes where they are zero. */
   public static String offset(ZoneOffset offset) {
-    String id = offset.getId();
-    return id.equals("Z") ? "+00" : id.endsWith(":00") ? id.substring(0, 3) : id;
+    return offset(offset.getTotalSeconds());
+  }
+
+  /** An offset as its hours, followed by minutes and seconds where it has them. */
+  static String offset(int secondsEast) {
+    int seconds = Math.abs(secondsEast);
+    StringBuilder out = new StringBuilder(secondsEast < 0 ? "-" : "+");
+    out.append(seconds < 10 * 3600 ? "0" : "").append(seconds / 3600);
+    for (int unit = 60; unit > 0 && seconds % (60 * unit) != 0; unit /= 60) {
+      int part = seconds / unit % 60;
+      out.append(part < 10 ? ":0" : ":").append(part);
+    }
+    return out.toString();
   }
 
   static String months(long months) {

@@ -11,13 +11,24 @@ import java.time.ZoneOffset;
  * west.
  *
  * @param micros since midnight, up to and including 24:00
+ * @param offsetSeconds east of Greenwich. {@code AT TIME ZONE} with an interval can give more than
+ *     the 18 hours of a {@link ZoneOffset}.
  */
-public record ZonedTime(long micros, ZoneOffset offset) {
+public record ZonedTime(long micros, int offsetSeconds) {
+  /** A time with the offset of a zone. */
+  public ZonedTime(long micros, ZoneOffset offset) {
+    this(micros, offset.getTotalSeconds());
+  }
+
   /** The time of day at an instant in a zone. */
   public static ZonedTime at(long utcMicros, ZoneId zone) {
-    return new ZonedTime(
-        Math.floorMod(DateTimes.toLocal(utcMicros, zone), DateTimes.MICROS_PER_DAY),
-        zone.getRules().getOffset(DateTimes.instant(utcMicros)));
+    return at(utcMicros, zone.getRules().getOffset(DateTimes.instant(utcMicros)).getTotalSeconds());
+  }
+
+  /** The time of day at an instant with an offset. */
+  public static ZonedTime at(long utcMicros, int offsetSeconds) {
+    long local = utcMicros % DateTimes.MICROS_PER_DAY + offsetSeconds * DateTimes.MICROS_PER_SECOND;
+    return new ZonedTime(Math.floorMod(local, DateTimes.MICROS_PER_DAY), offsetSeconds);
   }
 
   /** The value of a stored form. */
@@ -25,22 +36,22 @@ public record ZonedTime(long micros, ZoneOffset offset) {
     ByteBuffer in = ByteBuffer.wrap(value);
     long utc = in.getLong() ^ Long.MIN_VALUE;
     int east = -(in.getInt() ^ Integer.MIN_VALUE);
-    return new ZonedTime(utc + east * DateTimes.MICROS_PER_SECOND, ZoneOffset.ofTotalSeconds(east));
+    return new ZonedTime(utc + east * DateTimes.MICROS_PER_SECOND, east);
   }
 
   /** The stored form, with the seconds rounded to the precision of a type. */
   public byte[] encode(DataType type) {
     ByteBuffer key = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
     key.putLong(DateTimes.roundToPrecision(utcMicros(), type.precision()) ^ Long.MIN_VALUE);
-    return ExtendedValues.of(key.putInt(-offset.getTotalSeconds() ^ Integer.MIN_VALUE).array());
+    return ExtendedValues.of(key.putInt(-offsetSeconds ^ Integer.MIN_VALUE).array());
   }
 
   /** The time in UTC, which may lie before or after the day. */
   public long utcMicros() {
-    return micros - offset.getTotalSeconds() * DateTimes.MICROS_PER_SECOND;
+    return micros - offsetSeconds * DateTimes.MICROS_PER_SECOND;
   }
 
   String text() {
-    return DatetimeText.time(micros) + DatetimeText.offset(offset);
+    return DatetimeText.time(micros) + DatetimeText.offset(offsetSeconds);
   }
 }

@@ -49,7 +49,7 @@ final class ZonedTimeCodec implements TypeCodec {
   @Override
   public void send(byte[] value, DataType type, BinaryOutput out) {
     ZonedTime time = ZonedTime.decode(value);
-    out.integer(time.micros(), 8).integer(-time.offset().getTotalSeconds(), 4);
+    out.integer(time.micros(), 8).integer(-time.offsetSeconds(), 4);
   }
 
   @Override

@@ -14,7 +14,9 @@ public enum ZonedTimeFunction implements ExtendedFunction {
   DATE_PLUS_TIMETZ(takes(DATE, TIMETZ).gives(TIMESTAMP_TZ).named("+")),
   /** Arguments: zone, time; the same instant with the offset that the zone has at present. */
   TIMETZ_IN_ZONE(
-      takes(VARCHAR, TIMETZ).gives(TIMETZ).varying(Stability.STATEMENT).named("TIMEZONE"));
+      takes(VARCHAR, TIMETZ).gives(TIMETZ).varying(Stability.STATEMENT).named("TIMEZONE")),
+  /** Arguments: an offset east of Greenwich, time; the same instant with that offset. */
+  TIMETZ_AT_OFFSET(takes(INTERVAL, TIMETZ).gives(TIMETZ).named("TIMEZONE"));
 
   private final Declaration declaration;
 
