@@ -14,6 +14,9 @@ public final class UnicodeEscapes {
    * @throws IllegalArgumentException with the reason, if an escape is malformed
    */
   public static String decode(String text, char escape, boolean letters) {
+    if (text.indexOf(escape) < 0) {
+      return requirePaired(text);
+    }
     StringBuilder out = new StringBuilder(text.length());
     int i = 0;
     while (i < text.length()) {
@@ -34,8 +37,11 @@ public final class UnicodeEscapes {
   }
 
   private static int codePoint(String text, int start, int end) {
-    if (end > text.length()
-        || !text.substring(start, end).chars().allMatch(HexFormat::isHexDigit)) {
+    boolean complete = end <= text.length();
+    for (int i = start; complete && i < end; i++) {
+      complete = HexFormat.isHexDigit(text.charAt(i));
+    }
+    if (!complete) {
       throw new IllegalArgumentException("a Unicode escape lacks its hexadecimal digits");
     }
     int code = HexFormat.fromHexDigits(text, start, end);
@@ -48,8 +54,12 @@ public final class UnicodeEscapes {
 
   /** Returns a text; throws IllegalArgumentException if it has half of a surrogate pair. */
   public static String requirePaired(String text) {
-    if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-      throw new IllegalArgumentException("a Unicode surrogate pair is incomplete");
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (Character.isSurrogate(c)
+          && (++i == text.length() || !Character.isSurrogatePair(c, text.charAt(i)))) {
+        throw new IllegalArgumentException("a Unicode surrogate pair is incomplete");
+      }
     }
     return text;
   }

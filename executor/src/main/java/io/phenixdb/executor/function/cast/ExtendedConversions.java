@@ -7,9 +7,11 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.executor.value.codec.MoneyCodec;
 import io.phenixdb.executor.value.codec.NumericCodec;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.executor.value.codec.TypeCodec;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
@@ -53,7 +55,10 @@ final class ExtendedConversions {
   static Conversion of(ColumnVector column, DataType to, EvaluationContext context) {
     DataType from = column.type();
     if (to.is(ExtendedKind.NUMERIC) && from.isNumeric() && column instanceof LongColumn longs) {
-      return toNumeric(longs, to);
+      return toNumeric(longs, Decimals.scale(from), to);
+    }
+    if (to.is(ExtendedKind.NUMERIC) && from.is(ExtendedKind.MONEY)) {
+      return toNumeric(MoneyCodec.cents((BytesColumn) column), MoneyCodec.SCALE, to);
     }
     UnaryOperator<Object> conversion =
         from.row() != null && to.row() != null
@@ -64,8 +69,7 @@ final class ExtendedConversions {
             out, conversion.apply(Objects.requireNonNull(BoxedValues.get(column, row))));
   }
 
-  private static Conversion toNumeric(LongColumn column, DataType to) {
-    int scale = Decimals.scale(column.type());
+  private static Conversion toNumeric(LongColumn column, int scale, DataType to) {
     boolean rounds = to.precision() != DataType.UNBOUNDED;
     byte[] buffer = new byte[Numerics.MAX_COMPACT_BYTES];
     return (row, out) -> {

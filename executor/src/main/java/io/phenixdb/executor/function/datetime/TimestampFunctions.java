@@ -144,6 +144,13 @@ final class TimestampFunctions {
     };
   }
 
+  /** Whether the decimal text of some seconds rounds to the same microsecond as their product. */
+  private static boolean isClearlyRounded(double seconds) {
+    double scale = DateTimes.MICROS_PER_SECOND;
+    double rest = Math.fma(seconds, scale, -Math.rint(seconds * scale));
+    return Math.abs(rest) + Math.ulp(seconds) * scale / 2 < 0.499;
+  }
+
   private static void appendEpoch(Arguments args, int row, ColumnBuilder out) {
     Object given = args.type(0).extension() != null ? args.number(0, row) : args.boxed(0, row);
     if (given instanceof Double seconds && !Double.isFinite(seconds)) {
@@ -151,6 +158,10 @@ final class TimestampFunctions {
         throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "a timestamp cannot be NaN");
       }
       out.appendLong(seconds > 0 ? Infinity.TIMESTAMP : -Infinity.TIMESTAMP);
+      return;
+    }
+    if (given instanceof Double seconds && isClearlyRounded(seconds)) {
+      out.appendLong(DateTimes.finite((long) Math.rint(seconds * DateTimes.MICROS_PER_SECOND)));
       return;
     }
     BigDecimal seconds =

@@ -131,6 +131,13 @@ public final class Regex {
                 new WatchedText(text, new StepBudget(text.length(), cancellation))));
   }
 
+  /** Begins a search of which only the whole matches are read, and not their groups. */
+  public RegexSearch searchWithoutGroups(String text, Runnable cancellation) {
+    return linear != null && (linear.flags() & Pattern.LONGEST_MATCH) != 0
+        ? new RegexSearch(text, library(text, cancellation))
+        : search(text, cancellation);
+  }
+
   private RegexSearch.Engine library(String text, Runnable cancellation) {
     AsciiProgram quick = program;
     if (quick != null && BoundedBacktracker.ascii(text) instanceof byte[] ascii) {

@@ -28,7 +28,7 @@ public final class RegexpFunctions {
 
   /** Further argument: flags. The blanks that pad a CHAR belong to the text. */
   public void like(int row, ColumnBuilder out) {
-    out.appendLong(search(args.filledString(0, row), row, flags(2, row)).next() ? 1 : 0);
+    out.appendLong(search(args.filledString(0, row), row, flags(2, row), false).next() ? 1 : 0);
   }
 
   /** Further arguments: start, occurrence, flags, group. */
@@ -65,7 +65,7 @@ public final class RegexpFunctions {
 
   /** Further arguments: start, flags. */
   public void count(int row, ColumnBuilder out) {
-    RegexSearch search = search(row, flags(3, row));
+    RegexSearch search = search(args.string(0, row), row, flags(3, row), false);
     long count = 0;
     for (boolean found = search.find(number(2, row, 1, "start", 1), 1);
         found;
@@ -91,8 +91,9 @@ public final class RegexpFunctions {
     int start = placed ? number(3, row, 1, "start", 1) : 1;
     int first = flags.contains("g") ? 0 : 1;
     int occurrence = placed ? number(4, row, first, "occurrence", 0) : first;
-    RegexSearch search = search(row, flags);
     String replacement = args.string(2, row);
+    boolean groups = replacement.indexOf('\\') >= 0 || (dollars && replacement.indexOf('$') >= 0);
+    RegexSearch search = search(args.string(0, row), row, flags, groups);
     StringBuilder text = new StringBuilder(search.text().length());
     int copied = 0;
     boolean found = search.find(start, Math.max(1, occurrence));
@@ -152,7 +153,7 @@ public final class RegexpFunctions {
 
   /** Further argument: flags. The parts between the matches. */
   public void split(int row, ColumnBuilder out) {
-    RegexSearch search = search(row, flags(2, row));
+    RegexSearch search = search(args.string(0, row), row, flags(2, row), false);
     String text = search.text();
     int start = 0;
     while (search.next()) {
@@ -168,11 +169,15 @@ public final class RegexpFunctions {
   }
 
   private RegexSearch search(int row, String flags) {
-    return search(args.string(0, row), row, flags);
+    return search(args.string(0, row), row, flags, true);
   }
 
-  private RegexSearch search(String text, int row, String flags) {
-    return args.prepared(1, row, new Flags(flags)).search(text, args.context()::checkCancelled);
+  private RegexSearch search(String text, int row, String flags, boolean groups) {
+    Regex regex = args.prepared(1, row, new Flags(flags));
+    Runnable cancellation = args.context()::checkCancelled;
+    return groups
+        ? regex.search(text, cancellation)
+        : regex.searchWithoutGroups(text, cancellation);
   }
 
   /** The flags of a function that decides by itself how many matches it takes. */

@@ -33,7 +33,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -96,10 +95,6 @@ public enum AdministrationFunction implements ComputedFunction {
       Pattern.compile("([+-]?[\\d.]{1,40}(?:e[+-]?\\d{1,3})?)\\s*(?:bytes|b|([kmgtp])b)?");
 
   /** A part of a qualified name. In PostgreSQL, any character beyond ASCII counts as a letter. */
-  private static final Pattern NAME_PART =
-      Pattern.compile(
-          "\\G\\s*(?:\"(?<quoted>(?:[^\"]|\"\")++)\"|(?<word>(?![\\d$])[\\w$\\P{ASCII}]+))\\s*(?<dot>\\.)?");
-
   private final Declaration declaration;
 
   AdministrationFunction(Declaration declaration) {
@@ -172,18 +167,8 @@ public enum AdministrationFunction implements ComputedFunction {
   }
 
   private static List<String> identifiers(String text, boolean strict) {
-    List<String> parts = new ArrayList<>();
-    Matcher part = NAME_PART.matcher(text);
-    do {
-      if (!part.find()) {
-        throw invalid(text, "identifier");
-      }
-      parts.add(
-          part.group("quoted") instanceof String quoted
-              ? quoted.replace("\"\"", "\"")
-              : part.group("word").toLowerCase(Locale.ROOT));
-    } while (part.group("dot") != null);
-    if (strict && part.end() < text.length()) {
+    List<String> parts = DottedName.parts(text, strict);
+    if (parts == null) {
       throw invalid(text, "identifier");
     }
     return parts;

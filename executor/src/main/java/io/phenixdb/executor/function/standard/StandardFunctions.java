@@ -28,8 +28,6 @@ public final class StandardFunctions {
   /** The Soundex digits of A to Z: 0 separates equal digits, and a hyphen does not. */
   private static final String SOUNDEX_DIGITS = "0123012-02245501262301-202";
 
-  private static final int SOUNDEX_LENGTH = 4;
-
   private StandardFunctions() {}
 
   /** The computation of a function whose result has a type. */
@@ -72,19 +70,22 @@ public final class StandardFunctions {
   }
 
   private static String soundex(String text) {
-    StringBuilder code = new StringBuilder();
+    char[] code = {'0', '0', '0', '0'};
+    int length = 0;
     char last = '0';
-    for (int i = 0; i < text.length() && code.length() < SOUNDEX_LENGTH; i++) {
+    for (int i = 0; i < text.length() && length < code.length; i++) {
       char letter = Character.toUpperCase(text.charAt(i));
       if (letter >= 'A' && letter <= 'Z') {
         char digit = SOUNDEX_DIGITS.charAt(letter - 'A');
-        if (code.isEmpty() || (digit > '0' && digit != last)) {
-          code.append(code.isEmpty() ? letter : digit);
+        if (length == 0) {
+          code[length++] = letter;
+        } else if (digit > '0' && digit != last) {
+          code[length++] = digit;
         }
         last = digit == '-' ? last : digit;
       }
     }
-    return code.isEmpty() ? "" : code + "0".repeat(SOUNDEX_LENGTH - code.length());
+    return length == 0 ? "" : new String(code);
   }
 
   private static long agreement(String left, String right) {

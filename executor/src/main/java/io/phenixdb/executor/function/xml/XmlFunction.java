@@ -127,11 +127,13 @@ public enum XmlFunction implements ComputedFunction {
       throw new DatabaseException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "an XPath expression cannot be NULL");
     }
+    if (args.count() == 2) {
+      return args.prepared(argument, row, new Namespaces(List.of()));
+    }
     Stream<String> names =
-        XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
+        XmlConstructors.elements(args.boxed(2, row))
             .map(text -> new String((byte[]) text, StandardCharsets.UTF_8));
-    boolean ofPairs =
-        this != XML_TABLE_COLUMN && args.count() > 2 && args.type(2).dimensions() == 1;
+    boolean ofPairs = this != XML_TABLE_COLUMN && args.type(2).dimensions() == 1;
     return args.prepared(
         argument,
         row,

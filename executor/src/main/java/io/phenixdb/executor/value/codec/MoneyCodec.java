@@ -1,6 +1,8 @@
 package io.phenixdb.executor.value.codec;
 
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.ExtendedValues;
@@ -18,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** MONEY in the format of the C locale: {@code -$1,234.50}. The key has the cents. */
 public final class MoneyCodec implements TypeCodec {
-  private static final int SCALE = 2;
+  /** The decimal places of an amount. */
+  public static final int SCALE = 2;
+
   private static final Pattern TEXT =
       Pattern.compile("\\s*+\\$?\\s*+([-+(]?)\\s*+\\$?\\s*+([\\d,]*+(?:\\.\\d*+)?)([-+$)\\s]*+)");
 
@@ -36,6 +40,16 @@ public final class MoneyCodec implements TypeCodec {
   /** The amount of a value, with two decimal places. */
   public static BigDecimal amount(byte[] value) {
     return BigDecimal.valueOf(ByteBuffer.wrap(value).getLong() ^ Long.MIN_VALUE, SCALE);
+  }
+
+  /** The amounts of a column in cents. */
+  public static LongColumn cents(BytesColumn column) {
+    ByteBuffer keys = ByteBuffer.wrap(column.bytes());
+    long[] cents = new long[column.size()];
+    for (int row = 0; row < cents.length; row++) {
+      cents[row] = column.isNull(row) ? 0 : keys.getLong(column.start(row)) ^ Long.MIN_VALUE;
+    }
+    return new LongColumn(DataType.BIGINT, cents, column.nulls(), cents.length);
   }
 
   @Override

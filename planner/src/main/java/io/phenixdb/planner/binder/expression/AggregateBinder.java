@@ -199,8 +199,7 @@ final class AggregateBinder {
           "JSON_OBJECTAGG" ->
           json("_OBJECT_OF", 2);
       case "ARRAY_AGG" -> plain(name, arguments, arrayType());
-      case "STRING_AGG" -> isBinary() ? joinedBytes() : plain(name, texts());
-      case "LISTAGG" -> plain(name, texts());
+      case "STRING_AGG", "LISTAGG" -> plain(name, texts());
       case "MODE" ->
           plain(
               name, arguments.isEmpty() ? order.stream().map(OrderKey::value).toList() : arguments);
@@ -426,19 +425,6 @@ final class AggregateBinder {
                 ? value
                 : make.when(condition, value))
         .toList();
-  }
-
-  private boolean isBinary() {
-    return !arguments.isEmpty()
-        && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.VARBINARY;
-  }
-
-  /** Binary values are joined as their hexadecimal digits. */
-  private RexNode joinedBytes() {
-    RexNode hex = make.text("hex");
-    List<RexNode> digits =
-        arguments.stream().map(bytes -> binder.call("ENCODE", syntax.call(), bytes, hex)).toList();
-    return binder.call("DECODE", syntax.call(), plain("STRING_AGG", digits), hex);
   }
 
   private RexNode count() {

@@ -140,6 +140,10 @@ public final class Registry {
         takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR),
         "LISTAGG",
         "STRING_AGG");
+    all.add(
+        AggregateFunction.LISTAGG,
+        takes(DataType.VARBINARY, DataType.VARBINARY).requiring(1).gives(DataType.VARBINARY),
+        "STRING_AGG");
     own.accept(AggregateFunction.ARRAY_AGG, takes(ANY).gives(Derived.ARRAY_OF_FIRST));
     own.accept(AggregateFunction.PAILLIER_SUM, takes(DataType.VARBINARY).gives(DataType.VARBINARY));
     own.accept(AggregateFunction.MEDIAN, takes(NUMBER).gives(DOUBLE));
