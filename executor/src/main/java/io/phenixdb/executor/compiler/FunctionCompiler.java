@@ -118,8 +118,7 @@ final class FunctionCompiler {
         yield type.kind() == TypeKind.DOUBLE ? call : cast(call, type);
       }
       case VectorFunction vector -> VectorFunctions.of(vector, arguments, type);
-      case SearchFunction search ->
-          call(search, SearchFunctions.of(search), SearchFunctions.uncast(search, arguments), type);
+      case SearchFunction search -> call(search, SearchFunctions.of(search), arguments, type);
       case TimeSeriesFunction series -> call(series, SeriesFunctions.of(series), arguments, type);
       case NumberFunction number -> call(number, NumberFunctions.of(number), arguments, type);
       case TextFunction text -> call(text, TextFunctions.of(text), texts(text, arguments), type);

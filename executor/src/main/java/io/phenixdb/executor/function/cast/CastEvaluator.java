@@ -47,11 +47,6 @@ public final class CastEvaluator implements Evaluator {
     }
   }
 
-  /** What is converted. */
-  public Evaluator operand() {
-    return operand;
-  }
-
   @Override
   public DataType type() {
     return type;

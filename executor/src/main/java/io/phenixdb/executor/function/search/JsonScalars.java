@@ -41,14 +41,16 @@ record JsonScalars(boolean strings, boolean numbers, boolean booleans, boolean k
       if (first == '"') {
         end = reader.skipString(at);
         int next = reader.skipBlanks(end);
-        if (next < json.length() && json.charAt(next) == ':' ? keys : strings) {
+        boolean isKey = next < json.length() && json.charAt(next) == ':';
+        if (isKey ? keys : strings) {
           texts.add(reader.string(at));
         }
       } else if (!isSeparator(first)) {
         while (end < json.length() && !isSeparator(json.charAt(end))) {
           end++;
         }
-        if (first == 't' || first == 'f' ? booleans : numbers && first != 'n') {
+        boolean isBoolean = first == 't' || first == 'f';
+        if (first != 'n' && (isBoolean ? booleans : numbers)) {
           texts.add(json.substring(at, end));
         }
       }

@@ -1,9 +1,7 @@
 package io.phenixdb.executor.function.search;
 
-import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.embedding.TextEmbedder;
@@ -18,10 +16,8 @@ import io.phenixdb.storage.index.text.TsQueries;
 import io.phenixdb.storage.index.text.TsQuery;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class SearchFunctions {
   private static final int TEXTS = SearchFunction.BEFORE_TEXTS;
   private static final String WHOLE_ENGLISH = "english" + TextAnalyzer.WHOLE_WORDS;
-
-  private static final Set<DataType> CANONICAL =
-      Set.of(DataType.TSVECTOR, DataType.TSQUERY, DataType.JSONB);
 
   private SearchFunctions() {}
 
@@ -76,24 +69,6 @@ public final class SearchFunctions {
       case TS_EXCERPT -> args -> Headlines.of(args, false);
       case TS_HEADLINE -> args -> Headlines.of(args, true);
     };
-  }
-
-  /**
-   * The arguments of a call without the casts of TSVECTOR, TSQUERY and JSONB to text. The key of
-   * such a value is its text, and a function that sees the type need not check it.
-   */
-  public static List<Evaluator> uncast(SearchFunction function, List<Evaluator> arguments) {
-    if (function == SearchFunction.STANDARD_MATCHES || function == SearchFunction.UNTYPED_MATCHES) {
-      return arguments; // Their meaning depends on the types.
-    }
-    return arguments.stream()
-        .map(each ->
-            each instanceof CastEvaluator cast
-                    && cast.type().equals(DataType.VARCHAR)
-                    && CANONICAL.contains(cast.operand().type())
-                ? cast.operand()
-                : each)
-        .toList();
   }
 
   private static RowFunction embed(Arguments args) {

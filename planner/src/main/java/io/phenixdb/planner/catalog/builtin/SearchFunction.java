@@ -57,7 +57,12 @@ public enum SearchFunction implements ScalarFunction {
   JSON_WORDS_IN_LANGUAGE(takes(VARCHAR, JSON).gives(TSVECTOR).named("TO_TSVECTOR").hidden()),
   /** Arguments: a language, which may be missing; JSON; a JSON array of the kinds to index. */
   JSON_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(TSVECTOR)),
-  JSONB_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(TSVECTOR)),
+  JSONB_TO_TSVECTOR(
+      takes(VARCHAR, VARCHAR, VARCHAR)
+          .requiring(2)
+          .gives(TSVECTOR)
+          .or(takes(DataType.JSONB, VARCHAR).gives(TSVECTOR))
+          .or(takes(VARCHAR, DataType.JSONB, VARCHAR).gives(TSVECTOR))),
   /** Arguments: words, a class from A to D [, the words that get it]. */
   SETWEIGHT(takes(VARCHAR, VARCHAR, TEXTS).requiring(2).gives(TSVECTOR)),
   /** Words without their positions. */

@@ -101,11 +101,8 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
     WordPlaces earlier = null;
     double least = NO_PAIR;
     for (TsQuery.Lexeme lexeme : lexemes) {
-      WordPlaces own = null;
-      for (WordPlaces places : words.find(lexeme)) {
-        cancellation.run();
-        own = own == null ? places : own.overlaid(places);
-      }
+      List<WordPlaces> found = words.find(lexeme);
+      WordPlaces own = found.isEmpty() ? null : WordPlaces.together(found);
       if (own != null && earlier != null) {
         miss *= chanceOfNoPair(own, earlier);
         earlier = earlier.overlaid(own);

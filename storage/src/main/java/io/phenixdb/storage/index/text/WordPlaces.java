@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.text;
 
 import java.util.Arrays;
+import java.util.List;
 
 /** A word of a {@code tsvector} with its positions in ascending order. Confined to one thread. */
 public final class WordPlaces {
@@ -59,6 +60,20 @@ public final class WordPlaces {
   /** The weight class at a position, from A to D. */
   public char weightClass(int index) {
     return (char) ('A' + (inOrder()[index] & ((1 << CLASS_BITS) - 1)));
+  }
+
+  /** The positions of one or more words, under the name of the first. */
+  static WordPlaces together(List<WordPlaces> words) {
+    if (words.size() == 1) {
+      return words.getFirst();
+    }
+    WordPlaces all = new WordPlaces(words.getFirst().word);
+    for (WordPlaces each : words) {
+      for (int i = 0; i < each.count(); i++) {
+        all.add(each.position(i), each.weightClass(i));
+      }
+    }
+    return all;
   }
 
   /** The positions of both words. Where they share one, the class of the other word counts. */
