@@ -56,7 +56,9 @@ public final class Decimals {
     if (column.type().extension() != null) {
       return NumericCodec.finite(NumericCodec.get(column, row), "a finite number");
     }
-    return new BigDecimal(unscaled(column, row), scale(column.type()));
+    return column instanceof LongColumn longs
+        ? BigDecimal.valueOf(longs.get(row), scale(column.type()))
+        : new BigDecimal(unscaled(column, row), scale(column.type()));
   }
 
   /** The unscaled value in a row of an integer or decimal column. */

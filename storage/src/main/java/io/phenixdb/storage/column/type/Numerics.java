@@ -3,6 +3,7 @@ package io.phenixdb.storage.column.type;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.stream.LongStream;
@@ -63,7 +64,11 @@ public final class Numerics {
       byte[] out = new byte[MAX_COMPACT_BYTES];
       return Arrays.copyOf(out, encode(value.scaleByPowerOfTen(scale).longValue(), scale, out));
     }
-    String digits = value.unscaledValue().abs().toString();
+    BigInteger magnitude = value.unscaledValue().abs();
+    String digits =
+        magnitude.bitLength() <= Long.SIZE
+            ? Long.toUnsignedString(magnitude.longValue())
+            : magnitude.toString();
     int significant = digits.length();
     while (digits.charAt(significant - 1) == '0') {
       significant--;
@@ -199,6 +204,18 @@ public final class Numerics {
       int shift = exponent + scale - 2 * (to - from);
       long unscaled = shift < 0 ? whole / 10 : whole * POWERS[shift];
       return BigDecimal.valueOf(negative ? -unscaled : unscaled, scale);
+    }
+    int lowDigits = exponent + scale - 2 * LONG_PAIRS;
+    if (to - from > LONG_PAIRS && lowDigits < 2 * LONG_PAIRS) {
+      // A quotient has about 20 digits. Two longs hold them, and need no division to be joined.
+      int middle = from + LONG_PAIRS;
+      long rest = compactDigits(bytes, middle, to, negative);
+      int shift = lowDigits - 2 * (to - middle);
+      BigInteger unscaled =
+          BigInteger.valueOf(compactDigits(bytes, from, middle, negative))
+              .multiply(BigInteger.valueOf(POWERS[lowDigits]))
+              .add(BigInteger.valueOf(shift < 0 ? rest / 10 : rest * POWERS[shift]));
+      return new BigDecimal(negative ? unscaled.negate() : unscaled, scale);
     }
     BigDecimal magnitude =
         digits(bytes, from, to, negative).scaleByPowerOfTen(exponent - 2 * (to - from));

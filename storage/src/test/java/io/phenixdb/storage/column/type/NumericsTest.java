@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,25 @@ class NumericsTest {
       BigDecimal number = BigDecimal.valueOf(unscaled, random.nextInt(39));
       byte[] stored = Arrays.copyOf(buffer, Numerics.encode(unscaled, number.scale(), buffer));
       assertArrayEquals(Numerics.encode(number), stored, number::toString);
+      // Trailing zeros change only the tail, and make the number too long to be compact.
+      byte[] padded = Numerics.encode(number.setScale(number.scale() + 20));
+      assertArrayEquals(ExtendedValues.key(padded), ExtendedValues.key(stored), number::toString);
       assertEquals(number, Numerics.decode(stored));
       BigDecimal longer = number.setScale(number.scale() + random.nextInt(4));
       assertEquals(longer, Numerics.decode(Numerics.encode(longer)));
+    }
+  }
+
+  @Test
+  void longerNumbersAreReadAsTheyWereWritten() {
+    Random random = new Random(1);
+    for (int i = 0; i < 20_000; i++) {
+      BigInteger digits =
+          new BigInteger(55 + random.nextInt(80), random)
+              .multiply(BigInteger.TEN.pow(random.nextInt(4)));
+      BigDecimal number =
+          new BigDecimal(random.nextBoolean() ? digits : digits.negate(), random.nextInt(50));
+      assertEquals(number, Numerics.decode(Numerics.encode(number)));
     }
   }
 }
