@@ -53,7 +53,7 @@ public final class CallOrder {
     }
     boolean inputsLimited =
         switch (plan) {
-          case PhysicalPlan.Limit _ -> true;
+          case PhysicalPlan.Limit limit -> limited || limit.limit() != null;
           case ModifyPlan.Lock lock -> lock.limit() != null;
           case PhysicalPlan.Sort _, PhysicalPlan.Aggregate _, PhysicalPlan.Window _ -> false;
           default -> limited;
