@@ -76,14 +76,7 @@ final class SessionFunctions {
               (row, out) ->
                   out.appendLong(args.context().nextSequenceValues(args.longAt(0, row), 1));
       case LASTVAL -> args -> (row, out) -> out.appendLong(args.context().lastSequenceValue());
-      case SETVAL ->
-          args ->
-              (row, out) -> {
-                long value = args.longAt(1, row);
-                boolean taken = args.count() < 3 || args.longAt(2, row) != 0;
-                args.context().setSequenceValue(args.longAt(0, row), value, taken);
-                out.appendLong(value);
-              };
+      case SETVAL -> SequenceSetter::new;
       case SESSION_ID -> args -> (row, out) -> out.appendLong(args.context().sessions().ownId());
       case CANCEL_SESSION ->
           args ->

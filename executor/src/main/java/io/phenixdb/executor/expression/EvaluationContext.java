@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.lock.CancellableWait;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.read.LearnedEdges;
@@ -99,6 +100,9 @@ public interface EvaluationContext {
 
   /** The value that the session took last from any sequence; 55000 when there was none. */
   long lastSequenceValue();
+
+  /** The definition of a sequence; null if there is none with this id. */
+  @Nullable SequenceDefinition sequence(long sequenceId);
 
   /** The step between values of a sequence. */
   long sequenceIncrement(long sequenceId);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Arguments {
   private final ColumnVector[] columns;
   private final int[] steps;
+  private final int rows;
   private final EvaluationContext context;
   private final PreparedArguments ofCall;
 
@@ -38,7 +39,12 @@ public final class Arguments {
   private @Nullable String @Nullable [] constantTexts;
 
   Arguments(
-      ColumnVector[] columns, int[] steps, EvaluationContext context, PreparedArguments ofCall) {
+      ColumnVector[] columns,
+      int[] steps,
+      int rows,
+      EvaluationContext context,
+      PreparedArguments ofCall) {
+    this.rows = rows;
     this.ofCall = ofCall;
     this.columns = columns;
     this.steps = steps;
@@ -53,6 +59,11 @@ public final class Arguments {
   /** Number of arguments. */
   public int count() {
     return columns.length;
+  }
+
+  /** Number of rows in the batch. */
+  public int rows() {
+    return rows;
   }
 
   /** Whether an argument has one value for the whole batch. */

@@ -73,7 +73,7 @@ public final class RowCall implements Evaluator {
         return Columns.nulls(type, size);
       }
     }
-    Arguments values = new Arguments(columns, steps, context, prepared);
+    Arguments values = new Arguments(columns, steps, size, context, prepared);
     RowFunction open = function.open(values);
     ColumnVector all = strict && size > 1 ? open.applyToAll(type) : null;
     if (all != null) {

@@ -598,8 +598,13 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
+  public @Nullable SequenceDefinition sequence(long sequenceId) {
+    return transaction.catalog().sequence(sequenceId);
+  }
+
+  @Override
   public long sequenceIncrement(long sequenceId) {
-    SequenceDefinition sequence = transaction.catalog().sequence(sequenceId);
+    SequenceDefinition sequence = sequence(sequenceId);
     if (sequence == null) {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT, "there is no sequence with the id " + sequenceId);

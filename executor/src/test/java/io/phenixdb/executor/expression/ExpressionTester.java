@@ -9,6 +9,7 @@ import io.phenixdb.executor.fixture.Values;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -158,6 +159,11 @@ final class ExpressionTester {
       @Override
       public long lastSequenceValue() {
         return next - 10;
+      }
+
+      @Override
+      public @Nullable SequenceDefinition sequence(long sequenceId) {
+        return null;
       }
 
       @Override
