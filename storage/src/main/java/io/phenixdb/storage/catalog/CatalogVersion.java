@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.access.RowPolicies;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.runtime.collection.PersistentMap;
+import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -78,6 +79,15 @@ public final class CatalogVersion implements Catalog {
 
   /** The latest result of {@link #withRoles}. */
   private volatile @Nullable WithRoles withRoles;
+
+  /**
+   * The uncommitted version that was made from this one last. A commit repeats the changes of its
+   * transaction to validate, prepare and publish them, and finds their results here.
+   */
+  private volatile @Nullable WeakReference<CatalogVersion> successor;
+
+  /** The change that led to an uncommitted version. It is set before {@link #successor} is. */
+  private @Nullable CatalogChange madeBy;
 
   private record WithRoles(long rolesNumber, CatalogVersion catalog) {}
 
@@ -185,10 +195,25 @@ public final class CatalogVersion implements Catalog {
    *
    * @throws io.phenixdb.storage.error.DatabaseException as {@link CatalogChange} says
    */
+  @SuppressWarnings("ReferenceEquality") // A commit has the very changes of its transaction.
   public CatalogVersion apply(CatalogChange change, long newVersion) {
+    WeakReference<CatalogVersion> last = successor;
+    if (newVersion >= 0
+        && last != null
+        && last.get() instanceof CatalogVersion known
+        && known.madeBy == change) {
+      CatalogVersion renumbered = new CatalogVersion(newVersion, new CatalogEditor(known));
+      renumbered.successor = known.successor;
+      return renumbered;
+    }
     CatalogEditor editor = new CatalogEditor(this);
     editor.apply(change);
-    return new CatalogVersion(newVersion, editor);
+    CatalogVersion result = new CatalogVersion(newVersion, editor);
+    if (newVersion < 0) {
+      result.madeBy = change;
+      successor = new WeakReference<>(result);
+    }
+    return result;
   }
 
   /** This version with its pending migrations applied in memory. */
