@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -46,6 +47,9 @@ final class CopyRowsCommand implements SchemaChange.RowCopy {
   private final RowRules rules;
   private final CopiedRows copied = new CopiedRows();
 
+  private PlannedStatement.@Nullable Query rowIds;
+  private @Nullable Catalog plannedIn;
+
   // The rows that the last search has found, with and without a copy.
   private RowIdSet unchanged = new RowIdSet();
   private RowIdSet missing = new RowIdSet();
@@ -73,7 +77,7 @@ final class CopyRowsCommand implements SchemaChange.RowCopy {
     }
     for (Substatement strays : command.strays()) {
       forEachId(
-          strays,
+          plan(strays),
           _ -> {
             throw new DatabaseException(
                 SqlState.CHECK_VIOLATION,
@@ -98,7 +102,7 @@ final class CopyRowsCommand implements SchemaChange.RowCopy {
   public long findNewRows() {
     unchanged = new RowIdSet();
     missing = new RowIdSet();
-    forEachId(command.rows().rowIds(), id -> (copied.contains(id) ? unchanged : missing).add(id));
+    forEachId(rowIds(), id -> (copied.contains(id) ? unchanged : missing).add(id));
     return missing.size();
   }
 
@@ -147,8 +151,21 @@ final class CopyRowsCommand implements SchemaChange.RowCopy {
             .toArray(ColumnVector[]::new));
   }
 
-  private void forEachId(Substatement ids, LongConsumer action) {
-    PlannedStatement.Query query = (PlannedStatement.Query) context.planUnlimited(ids);
+  /** The query for the rows to copy, which is planned once for each version of the catalog. */
+  @SuppressWarnings("ReferenceEquality")
+  private PlannedStatement.Query rowIds() {
+    if (rowIds == null || plannedIn != transaction.catalog()) {
+      plannedIn = transaction.catalog();
+      rowIds = plan(command.rows().rowIds());
+    }
+    return rowIds;
+  }
+
+  private PlannedStatement.Query plan(Substatement ids) {
+    return (PlannedStatement.Query) context.planUnlimited(ids);
+  }
+
+  private void forEachId(PlannedStatement.Query query, LongConsumer action) {
     try (BatchCursor cursor = runner.open(query.plan(), execution())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         Arrays.stream(((LongColumn) batch.column(0)).values(), 0, batch.size()).forEach(action);

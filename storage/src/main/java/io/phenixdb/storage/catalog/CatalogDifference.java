@@ -139,7 +139,6 @@ public final class CatalogDifference {
         || old.partitioning() != null) {
       return false;
     }
-    String text = sql.toLowerCase(Locale.ROOT);
     Stream<String> lost =
         old.visibleColumns().stream()
             .filter(column ->
@@ -148,8 +147,13 @@ public final class CatalogDifference {
             .map(ColumnDefinition::name);
     return Stream.of(Stream.of(old.name().name(), now.name().name()), lost, newColumns.stream())
         .flatMap(names -> names)
-        .allMatch(name ->
-            PLAIN_NAME.matcher(name).matches() && !text.contains(name.toLowerCase(Locale.ROOT)));
+        .noneMatch(name -> mayName(sql, name));
+  }
+
+  /** Returns false only if a stored text cannot contain a name. */
+  public static boolean mayName(String sql, String name) {
+    return !PLAIN_NAME.matcher(name).matches()
+        || sql.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT));
   }
 
   /** Whether any relation gets a column of a name. */

@@ -131,9 +131,12 @@ public final class OwnerPlanner {
 
   /** The old owner loses its grants, and the new one becomes the grantor of those that it made. */
   private void give(SecuredObject object, String owner) {
+    String old = access.owner(object);
+    if (old.equals(owner)) {
+      return;
+    }
     changes.add(
         new CatalogChange.SetOwner(new ObjectOwner(object, owner, access.on(object).revoked())));
-    String old = access.owner(object);
     List<PrivilegeGrant> grants = access.on(object).grants();
     grants.forEach(grant -> changes.add(new CatalogChange.RevokePrivilege(grant.withoutOption())));
     for (PrivilegeGrant grant : grants) {
