@@ -2,6 +2,7 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.metadata.DefaultSchema;
 import io.phenixdb.jdbc.metadata.EmptyMetadata;
+import io.phenixdb.jdbc.metadata.MetadataCache;
 import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.PostgresRelations;
 import io.phenixdb.jdbc.metadata.RoutineCatalog;
@@ -13,6 +14,7 @@ import io.phenixdb.jdbc.value.MemoryCursor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
 
   private final PhenixConnection connection;
   private @Nullable SystemCatalog catalog;
+  private @Nullable MetadataCache cache;
 
   PhenixDatabaseMetaData(PhenixConnection connection) {
     super(connection);
@@ -98,6 +101,14 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
         connection, table.columns(), new MemoryCursor(table.columns().types(), table.rows()));
   }
 
+  /** Shows a result that depends on definitions alone, and not on rows or statistics. */
+  private ResultSet showCached(List<?> call, MetadataCache.Source source) throws SQLException {
+    if (cache == null) {
+      cache = new MetadataCache();
+    }
+    return show(cache.get(connection.database().catalogStamp(connection.handle), call, source));
+  }
+
   @Override
   public int getDefaultTransactionIsolation() {
     return connection.initialIsolation();
@@ -151,10 +162,18 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String table,
       String @Nullable [] types)
       throws SQLException {
-    return show(
-        schemas()
-            .matching(
-                schema, stored -> relations().tables(inCatalog, stored, pattern(table), types)));
+    return showCached(
+        Arrays.asList(
+            "getTables",
+            inCatalog,
+            schema,
+            table,
+            types == null ? null : Arrays.asList(types.clone())),
+        () ->
+            schemas()
+                .matching(
+                    schema,
+                    stored -> relations().tables(inCatalog, stored, pattern(table), types)));
   }
 
   @Override
@@ -164,40 +183,48 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String table,
       @Nullable String column)
       throws SQLException {
-    return show(
-        schemas()
-            .matching(
-                schema,
-                stored -> types().columns(inCatalog, stored, pattern(table), pattern(column))));
+    return showCached(
+        Arrays.asList("getColumns", inCatalog, schema, table, column),
+        () ->
+            schemas()
+                .matching(
+                    schema,
+                    stored -> types().columns(inCatalog, stored, pattern(table), pattern(column))));
   }
 
   @Override
   public ResultSet getPrimaryKeys(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
-    return show(schemas().named(schema, stored -> catalog().primaryKeys(inCatalog, stored, table)));
+    return showCached(
+        Arrays.asList("getPrimaryKeys", inCatalog, schema, table),
+        () -> schemas().named(schema, stored -> catalog().primaryKeys(inCatalog, stored, table)));
   }
 
   @Override
   public ResultSet getImportedKeys(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
-    return show(
-        schemas()
-            .named(
-                schema,
-                stored -> catalog().foreignKeys(inCatalog, null, null, stored, table, true)));
+    return showCached(
+        Arrays.asList("getImportedKeys", inCatalog, schema, table),
+        () ->
+            schemas()
+                .named(
+                    schema,
+                    stored -> catalog().foreignKeys(inCatalog, null, null, stored, table, true)));
   }
 
   @Override
   public ResultSet getExportedKeys(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
-    return show(
-        schemas()
-            .named(
-                schema,
-                stored -> catalog().foreignKeys(inCatalog, stored, table, null, null, false)));
+    return showCached(
+        Arrays.asList("getExportedKeys", inCatalog, schema, table),
+        () ->
+            schemas()
+                .named(
+                    schema,
+                    stored -> catalog().foreignKeys(inCatalog, stored, table, null, null, false)));
   }
 
   @Override

@@ -405,6 +405,20 @@ public final class EmbeddedSession implements TransactionalSession {
     return environment.settingsVersion();
   }
 
+  /** In a cluster, the catalog that a query sees depends on other nodes too. */
+  @Override
+  public @Nullable Object catalogStamp() {
+    List<Object> stamp =
+        gate.locked(() ->
+            !autoCommit()
+                    || inTransaction()
+                    || gate.isNested()
+                    || !services.engine().members().isEmpty()
+                ? List.of()
+                : List.of(environment.catalog(), settingsVersion(), functions().version()));
+    return stamp.isEmpty() ? null : stamp;
+  }
+
   @Override
   public void setOption(String name, String value) {
     environment.changes().setBetweenStatements(name, value);

@@ -28,8 +28,9 @@ final class SessionSchemas {
   private Collection<String> resolvedAmong = List.of();
 
   private String resolvedFor = "";
+  private String resolvedText = path.text();
 
-  /** The default path; {@code onChange} runs when the current schema has changed. */
+  /** The default path; {@code onChange} runs when the path or its schemas have changed. */
   SessionSchemas(
       StatementPreparer preparer, Supplier<Catalog> catalog, SessionRole role, Runnable onChange) {
     this.preparer = preparer;
@@ -98,7 +99,10 @@ final class SessionSchemas {
   private void resolve() {
     resolvedAmong = catalog.get().schemas();
     resolvedFor = role.current();
-    existing = path.schemas(catalog.get(), role.current());
+    List<String> found = path.schemas(catalog.get(), role.current());
+    boolean changed = !found.equals(existing) || !path.text().equals(resolvedText);
+    existing = found;
+    resolvedText = path.text();
     String first = existing.isEmpty() ? path.fallback() : existing.getFirst();
     List<String> later = new ArrayList<>(existing);
     int builtIns = path.names().indexOf(SystemTableDefinitions.PG_CATALOG);
@@ -114,7 +118,7 @@ final class SessionSchemas {
     }
     preparer.setLaterSchemas(
         path.names().isEmpty() ? PlanningContext.EMPTY_PATH : later.stream().skip(1).toList());
-    if (!first.equals(current)) {
+    if (changed || !first.equals(current)) {
       current = first;
       onChange.run();
     }

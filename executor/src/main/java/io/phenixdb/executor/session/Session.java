@@ -132,6 +132,15 @@ public interface Session extends AutoCloseable {
     return -1;
   }
 
+  /**
+   * A value that stays equal for as long as queries of the definitions in the catalog give the same
+   * rows. Null if the session cannot tell, or if such a query would be part of a longer
+   * transaction.
+   */
+  default @Nullable Object catalogStamp() {
+    return null;
+  }
+
   /** Changes a setting as SET does; 42704 or 22023 when name or value are no good. */
   void setOption(String name, String value);
 

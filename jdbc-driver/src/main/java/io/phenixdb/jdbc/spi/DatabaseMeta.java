@@ -112,6 +112,14 @@ public interface DatabaseMeta extends Meta {
    */
   boolean commitsEachStatement(ConnectionHandle connection) throws SQLException;
 
+  /**
+   * A value that stays equal for as long as the connection's queries of definitions give the same
+   * rows; null if that is unknown.
+   */
+  default @Nullable Object catalogStamp(ConnectionHandle connection) throws SQLException {
+    return null;
+  }
+
   /** Cancels what the statement is running, if anything; callable from any thread. */
   void cancelStatement(StatementHandle statement) throws SQLException;
 

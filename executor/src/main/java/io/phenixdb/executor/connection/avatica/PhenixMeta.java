@@ -298,6 +298,15 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   @Override
+  public @Nullable Object catalogStamp(ConnectionHandle handle) throws SQLException {
+    try {
+      return requireConnection(handle.id).session().catalogStamp();
+    } catch (DatabaseException ended) {
+      return null; // The query that the driver runs instead reports it.
+    }
+  }
+
+  @Override
   public void commit(ConnectionHandle handle) {
     runInSession(handle, MetaConnection::commit);
   }
