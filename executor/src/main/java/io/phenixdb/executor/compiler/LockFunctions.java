@@ -35,19 +35,21 @@ final class LockFunctions {
   }
 
   private static RowFunction.Factory take(boolean shared, boolean ofTransaction) {
-    return args ->
-        (row, out) -> {
-          forTaking(args)
-              .take(request(args, row, shared), ofTransaction, args.context().cancellation());
-          out.appendString("");
-        };
+    return args -> {
+      SessionLocks locks = forTaking(args);
+      return (row, out) -> {
+        locks.take(request(args, row, shared), ofTransaction, args.context().cancellation());
+        out.appendString("");
+      };
+    };
   }
 
   private static RowFunction.Factory tryTake(boolean shared, boolean ofTransaction) {
-    return args ->
-        (row, out) ->
-            out.appendLong(
-                forTaking(args).take(request(args, row, shared), ofTransaction, null) ? 1 : 0);
+    return args -> {
+      SessionLocks locks = forTaking(args);
+      return (row, out) ->
+          out.appendLong(locks.take(request(args, row, shared), ofTransaction, null) ? 1 : 0);
+    };
   }
 
   private static RowFunction.Factory release(boolean shared) {
