@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches calls of catalog functions to their implementations. Stateless. */
@@ -37,7 +38,12 @@ final class CatalogFunctions {
       CatalogCalls calls = args.context().catalogCalls();
       boolean stable = function.isSteadyFor(Stability.STATEMENT);
       Map<List<@Nullable Object>, Optional<Object>> known = new HashMap<>();
+      boolean once = stable && IntStream.range(0, args.count()).allMatch(args::constant);
       return (row, out) -> {
+        if (once && !known.isEmpty()) {
+          append(out, known.values().iterator().next().orElse(null));
+          return;
+        }
         @Nullable Object[] values = new Object[args.count()];
         for (int i = 0; i < values.length; i++) {
           boolean texts =

@@ -74,7 +74,7 @@ final class InformationSchemaRows {
               reading.schema(view.name().schema()),
               view.name().name(),
               "VIEW",
-              updatable(view, reading),
+              sink.needs("is_insertable_into") ? updatable(view, reading) : null,
               null)
           .set("is_typed", "NO")
           .add();
@@ -117,7 +117,8 @@ final class InformationSchemaRows {
     }
     for (ViewDefinition view : reading.views()) {
       int position = 1;
-      boolean updatable = ViewTraits.isUpdatable(view, reading.catalog());
+      boolean updatable =
+          sink.needs("is_updatable") && ViewTraits.isUpdatable(view, reading.catalog());
       for (ResultColumn column : viewColumns.of(view, reading.execution())) {
         Described described =
             new Described(
@@ -165,7 +166,9 @@ final class InformationSchemaRows {
             described.table(),
             column.name(),
             described.position(),
-            InformationSchemaTexts.text(column, reading.catalog()),
+            sink.needs("column_default")
+                ? InformationSchemaTexts.text(column, reading.catalog())
+                : null,
             column.nullable() && (domain == null || domain.nullable()) ? "YES" : "NO",
             words.name(),
             words.length(),
@@ -224,14 +227,18 @@ final class InformationSchemaRows {
   void views(Reading reading, RowSink sink) {
     for (ViewDefinition view : reading.views()) {
       ViewDefinition current = PartitionViews.current(view, reading.catalog());
+      String updatable =
+          sink.needs("is_updatable") || sink.needs("is_insertable_into")
+              ? updatable(view, reading)
+              : null;
       sink.add(
           reading.database(),
           reading.schema(view.name().schema()),
           view.name().name(),
-          InformationSchemaTexts.text(current),
+          sink.needs("view_definition") ? InformationSchemaTexts.text(current) : null,
           view.check() == null ? "NONE" : view.check().name(),
-          updatable(view, reading),
-          updatable(view, reading),
+          updatable,
+          updatable,
           triggered(view, TriggerDefinition.Event.UPDATE, reading),
           triggered(view, TriggerDefinition.Event.DELETE, reading),
           triggered(view, TriggerDefinition.Event.INSERT, reading));

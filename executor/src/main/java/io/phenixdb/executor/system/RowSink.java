@@ -7,18 +7,27 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the rows of a system table column by column. Confined to one thread. */
 final class RowSink {
   private final SystemTable table;
   private final List<ColumnBuilder> builders;
+  private final Set<Integer> needed;
   private int rows;
 
-  RowSink(SystemTable table) {
+  /** A sink for a query that reads the columns with some ordinals. */
+  RowSink(SystemTable table, Set<Integer> needed) {
+    this.needed = needed;
     this.table = table;
     this.builders =
         table.columns().stream().map(column -> new ColumnBuilder(column.type())).toList();
+  }
+
+  /** Whether the query reads a column. If it does not, a costly value can be left NULL. */
+  boolean needs(String column) {
+    return needed.contains(table.columnOrdinal(column));
   }
 
   /**

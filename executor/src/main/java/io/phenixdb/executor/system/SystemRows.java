@@ -225,8 +225,9 @@ interface SystemRows {
 
     /** The system tables that the query wants. */
     List<SystemTable> systemTables() {
+      String schemaColumn = keys.containsKey("table_schema") ? "table_schema" : "schema_name";
       return SystemTableDefinitions.all().stream()
-          .filter(table -> wants("table_name", table.name()))
+          .filter(table -> wants(schemaColumn, table.schema()) && wants("table_name", table.name()))
           .toList();
     }
 

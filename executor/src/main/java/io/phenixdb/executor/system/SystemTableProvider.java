@@ -293,7 +293,7 @@ public final class SystemTableProvider implements SystemTables {
       throw new DatabaseException(
           SqlState.UNDEFINED_TABLE, "there is no system table " + schema + "." + table);
     }
-    RowSink sink = new RowSink(definition);
+    RowSink sink = new RowSink(definition, needed);
     Map<String, ScanKeys> named = new HashMap<>();
     keys.forEach((column, wanted) -> named.put(definition.columns().get(column).name(), wanted));
     boolean filtered = schema.equals(SystemTableDefinitions.INFORMATION_SCHEMA);

@@ -120,8 +120,10 @@ public final class ObjectDirectory {
             .forEach(end -> heirs.add(NameFilter.exactly(text.substring(0, end))));
       }
     }
-    return members(byName.select(new ScanKeys.Names(heirs)))
-        .filter(member -> catalog.partitioned(member.id()) != null);
+    return heirs.isEmpty()
+        ? Stream.empty()
+        : members(byName.select(new ScanKeys.Names(heirs)))
+            .filter(member -> catalog.partitioned(member.id()) != null);
   }
 
   /** The members of a schema. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Caches values that are computed from one catalog version. It fills on demand. Thread-safe. */
 final class CatalogCache {
   private static final int MAX_PARTIAL_TABLES = 256;
+  private static final int MAX_TEXTS = 4096;
 
   /** The columns of views depend on the Java functions. */
   final long functionsVersion;
@@ -43,6 +44,10 @@ final class CatalogCache {
   private final Map<Key, IndexedRows> wholeTables = new ConcurrentHashMap<>();
   private final Map<Key, IndexedRows> partialTables = new ConcurrentHashMap<>();
 
+  private final Map<TextKey, String> texts = new ConcurrentHashMap<>();
+
+  private record TextKey(List<?> call, String founder, SchemaNames schemas) {}
+
   private record Key(String table, String founder, SchemaNames schemas, Coverage coverage) {}
 
   /** The cache of a version, which shares its directory and its roles with that of another one. */
@@ -52,6 +57,23 @@ final class CatalogCache {
     this.principals =
         new Principals(
             catalog.access(), catalog.access().founder(), other == null ? null : other.principals);
+  }
+
+  /** The text of a definition for the sessions that name objects alike; null if there is none. */
+  @Nullable String text(
+      List<?> call, String founder, SchemaNames schemas, Supplier<@Nullable String> printer) {
+    TextKey key = new TextKey(call, founder, schemas);
+    String text = texts.get(key);
+    if (text == null) {
+      text = printer.get();
+      if (texts.size() >= MAX_TEXTS) {
+        texts.clear();
+      }
+      if (text != null) {
+        texts.put(key, text);
+      }
+    }
+    return text;
   }
 
   /** Rows of a table for the sessions that name objects alike. */

@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +65,16 @@ public final class CatalogObjects {
   /** Whether clients take a view for a table: whether it is a {@link PartitionTable}. */
   public static boolean isTable(ViewDefinition view, Catalog catalog) {
     return PartitionTable.of(catalog, view.id()) != null;
+  }
+
+  /**
+   * The text that a call prints, from the cache of this version of the catalog.
+   *
+   * @param printer must read nothing but the catalog and the names of the session
+   */
+  @Nullable String text(
+      SchemaNames schemas, Supplier<@Nullable String> printer, @Nullable Object... call) {
+    return cache.text(Arrays.asList(call), founder(), schemas, printer);
   }
 
   @Nullable PartitionTable partition(long id) {

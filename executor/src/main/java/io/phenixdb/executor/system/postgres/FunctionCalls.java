@@ -31,6 +31,7 @@ import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +44,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the functions about the catalog for one statement. */
 final class FunctionCalls implements CatalogCalls {
+  /** These print the definition of an OID, for which they parse its stored texts. */
+  private static final Set<CatalogFunction> PRINTERS =
+      EnumSet.of(
+          CatalogFunction.PG_GET_CONSTRAINTDEF,
+          CatalogFunction.PG_GET_INDEXDEF,
+          CatalogFunction.PG_GET_VIEWDEF,
+          CatalogFunction.PG_GET_TRIGGERDEF,
+          CatalogFunction.PG_GET_FUNCTIONDEF);
 
   private final CatalogObjects objects;
   private final Transaction transaction;
@@ -101,6 +110,16 @@ final class FunctionCalls implements CatalogCalls {
 
   @Override
   public @Nullable Object call(CatalogFunction function, @Nullable Object[] arguments) {
+    return PRINTERS.contains(function) && arguments[0] instanceof Long
+        ? objects.text(
+            schemas,
+            () -> (String) compute(function, arguments),
+            function,
+            Arrays.asList(arguments))
+        : compute(function, arguments);
+  }
+
+  private @Nullable Object compute(CatalogFunction function, @Nullable Object[] arguments) {
     Object first = arguments.length == 0 ? null : arguments[0];
     return switch (function) {
       case OBJECT_OID -> oid(arguments, present(arguments[1]));
@@ -463,7 +482,11 @@ final class FunctionCalls implements CatalogCalls {
     Relation view = objects.relation(ObjectIds.viewOf(oid));
     return view == null || view.sql() == null
         ? new DumpRules(objects, schemas).text(oid, transaction)
-        : DefinitionTexts.rule(view, objects, naming);
+        : objects.text(
+            schemas,
+            () -> DefinitionTexts.rule(view, objects, naming),
+            CatalogFunction.PG_GET_RULEDEF,
+            oid);
   }
 
   private @Nullable String graph(@Nullable Relation relation) {

@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,11 +20,14 @@ import org.jspecify.annotations.Nullable;
  * pg_stat_get_numscans}. After some lookups it reads each view once. Thread-safe.
  */
 final class StatisticValues {
-  private static final int MAX_LOOKUPS = 16;
+  /** A lookup sums up all statements and segments, so a whole view costs only a few times more. */
+  private static final int MAX_LOOKUPS = 2;
 
   private final BiFunction<SystemTable, Map<Integer, ScanKeys>, List<Batch>> reader;
-  private final Map<String, List<Batch>> wholeViews = new ConcurrentHashMap<>();
+  private final Map<String, Map<Long, Row>> wholeViews = new ConcurrentHashMap<>();
   private final AtomicInteger lookups = new AtomicInteger();
+
+  private record Row(Batch batch, int index) {}
 
   StatisticValues(BiFunction<SystemTable, Map<Integer, ScanKeys>, List<Batch>> reader) {
     this.reader = reader;
@@ -39,19 +43,25 @@ final class StatisticValues {
         Objects.requireNonNull(
             SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, view));
     int keyOrdinal = table.columnOrdinal(key);
-    List<Batch> batches =
+    Map<Long, Row> rows =
         lookups.incrementAndGet() > MAX_LOOKUPS
-            ? wholeViews.computeIfAbsent(view, _ -> reader.apply(table, Map.of()))
-            : reader.apply(table, Map.of(keyOrdinal, new ScanKeys.Numbers(Set.of(oid))));
-    for (Batch rows : batches) {
-      LongColumn keys = (LongColumn) rows.column(keyOrdinal);
-      LongColumn values = (LongColumn) rows.column(table.columnOrdinal(column));
-      for (int row = 0; row < rows.size(); row++) {
-        if (keys.get(row) == oid) {
-          return values.isNull(row) ? null : values.get(row);
-        }
+            ? wholeViews.computeIfAbsent(view + "." + key, _ -> read(table, keyOrdinal, Map.of()))
+            : read(table, keyOrdinal, Map.of(keyOrdinal, new ScanKeys.Numbers(Set.of(oid))));
+    if (!(rows.get(oid) instanceof Row row)) {
+      return 0L;
+    }
+    LongColumn values = (LongColumn) row.batch().column(table.columnOrdinal(column));
+    return values.isNull(row.index()) ? null : values.get(row.index());
+  }
+
+  private Map<Long, Row> read(SystemTable table, int keyOrdinal, Map<Integer, ScanKeys> wanted) {
+    Map<Long, Row> rows = new HashMap<>();
+    for (Batch batch : reader.apply(table, wanted)) {
+      LongColumn keys = (LongColumn) batch.column(keyOrdinal);
+      for (int index = 0; index < batch.size(); index++) {
+        rows.putIfAbsent(keys.get(index), new Row(batch, index));
       }
     }
-    return 0L;
+    return rows;
   }
 }

@@ -130,7 +130,7 @@ public final class InheritedIndexes {
 
   /** Whether a name ends as those of such indexes do. */
   public static boolean hasSuffix(String name) {
-    return SUFFIX.matcher(name).find();
+    return name.indexOf('_') >= 0 && SUFFIX.matcher(name).find();
   }
 
   /** Whether a name is one that an index over some columns of a partition may be given. */
