@@ -4,7 +4,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * The ids of origin columns. A row version that shares a large value with an earlier version stores
@@ -35,9 +34,15 @@ public final class OriginColumns {
   /** Of the ids of a table's columns and then of their origin columns, those that pass a test. */
   public static int[] stored(TableDefinition table, IntPredicate isStored) {
     int[] ids = table.columnIds();
-    return IntStream.concat(Arrays.stream(ids), Arrays.stream(ids).map(OriginColumns::of))
-        .filter(isStored)
-        .toArray();
+    int[] stored = new int[2 * ids.length];
+    int count = 0;
+    for (int i = 0; i < stored.length; i++) {
+      int id = i < ids.length ? ids[i] : of(ids[i - ids.length]);
+      if (isStored.test(id)) {
+        stored[count++] = id;
+      }
+    }
+    return Arrays.copyOf(stored, count);
   }
 
   /** The type of a column that a table has, or of its origin column. */
