@@ -51,6 +51,7 @@ final class FunctionCalls implements CatalogCalls {
           CatalogFunction.PG_GET_INDEXDEF,
           CatalogFunction.PG_GET_VIEWDEF,
           CatalogFunction.PG_GET_TRIGGERDEF,
+          CatalogFunction.PG_GET_PARTITION_CONSTRAINTDEF,
           CatalogFunction.PG_GET_FUNCTIONDEF);
 
   private final CatalogObjects objects;
