@@ -154,7 +154,11 @@ final class SessionEnvironment {
   }
 
   /** Lets statements and other threads see the settings as they are now. */
-  private void showSettings() {
+  private void showSettings(boolean ofApplication) {
+    if (ofApplication) {
+      renewView();
+      return;
+    }
     status.show(settings);
     if (status.idleTransactionLimitMillis() > 0 || status.transactionLimitMillis() > 0) {
       services.registry().watchTransactions();

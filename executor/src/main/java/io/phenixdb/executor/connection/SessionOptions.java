@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements SET, RESET and SHOW for all settings of a session. Confined to the session. */
@@ -43,7 +44,10 @@ final class SessionOptions {
   private final TransactionModes modes;
   private final SessionRole role;
   private final SessionSchemas schemas;
-  private final Runnable onChange;
+
+  /** Is told whether nothing but a setting of an application has changed. */
+  private final Consumer<Boolean> onChange;
+
   private final SessionServices services;
   private final SessionSettings settings;
   private final TransactionScope transactions;
@@ -61,7 +65,7 @@ final class SessionOptions {
       TransactionModes modes,
       SessionRole role,
       SessionSchemas schemas,
-      Runnable onChange) {
+      Consumer<Boolean> onChange) {
     this.modes = modes;
     this.role = role;
     this.schemas = schemas;
@@ -158,7 +162,7 @@ final class SessionOptions {
     if (!ownDurability) {
       setDurability(settings.defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
     }
-    onChange.run();
+    onChange.accept(false);
   }
 
   /** The value of a setting as SHOW prints it; 42704 if it has none. */
@@ -465,7 +469,7 @@ final class SessionOptions {
 
       default -> {}
     }
-    onChange.run();
+    onChange.accept(SettingDefinition.isOfApplication(setting.name()));
   }
 
   /** The path may name a schema that is created later. */

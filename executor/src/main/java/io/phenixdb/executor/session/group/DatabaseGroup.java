@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -120,7 +121,9 @@ public final class DatabaseGroup implements Databases {
 
   @Override
   public List<String> names() {
-    return Stream.concat(Stream.of(mainName), others.keySet().stream()).toList();
+    List<String> names = new ArrayList<>(others.keySet());
+    names.addFirst(mainName);
+    return Collections.unmodifiableList(names);
   }
 
   @Override
