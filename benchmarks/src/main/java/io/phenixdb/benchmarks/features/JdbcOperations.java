@@ -97,6 +97,8 @@ final class JdbcOperations implements AutoCloseable {
     all.put("batch of updates", on -> on.inTransaction(on::updateBatch));
     all.put("savepoints", on -> on.inTransaction(on::savepoints));
     all.put("metadata", JdbcOperations::metadata);
+    // In auto-commit mode, an embedded connection answers a repeated call from its cache.
+    all.put("metadata in a transaction", on -> on.inTransaction(on::metadata));
     return all;
   }
 
