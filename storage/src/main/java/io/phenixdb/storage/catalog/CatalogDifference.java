@@ -139,6 +139,7 @@ public final class CatalogDifference {
         || old.partitioning() != null) {
       return false;
     }
+    String text = sql.toLowerCase(Locale.ROOT);
     Stream<String> lost =
         old.visibleColumns().stream()
             .filter(column ->
@@ -147,13 +148,8 @@ public final class CatalogDifference {
             .map(ColumnDefinition::name);
     return Stream.of(Stream.of(old.name().name(), now.name().name()), lost, newColumns.stream())
         .flatMap(names -> names)
-        .noneMatch(name -> mayName(sql, name));
-  }
-
-  /** Returns false only if a stored text cannot contain a name. */
-  public static boolean mayName(String sql, String name) {
-    return !PLAIN_NAME.matcher(name).matches()
-        || sql.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT));
+        .allMatch(name ->
+            PLAIN_NAME.matcher(name).matches() && !text.contains(name.toLowerCase(Locale.ROOT)));
   }
 
   /** Whether any relation gets a column of a name. */

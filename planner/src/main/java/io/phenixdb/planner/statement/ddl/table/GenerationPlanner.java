@@ -13,7 +13,6 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.storage.catalog.CatalogDifference;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -37,36 +36,18 @@ public record GenerationPlanner(DdlScope scope) {
   }
 
   /**
-   * Checks the generated columns of a table whose columns and constraints are complete. It skips
-   * those that the catalog has already, unless their inputs change.
+   * Checks the generated columns of a table whose columns and constraints are complete.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 42P17 for what a generated column cannot
    *     read, 42804 for an expression of another type
    */
   public void check(SqlNode place, TableDefinition table) {
-    TableDefinition old = scope.catalog().table(table.id());
-    for (ColumnDefinition column : table.columns()) {
-      if (column.generationSql() instanceof String sql
-          && SystemVersioning.words(table, column) == null
-          && (old == null || !old.columns().contains(column) || mayReadChanges(sql, old, table))) {
-        check(place, table, column, expression(table, sql));
+    for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
+      ColumnDefinition column = table.columns().get(ordinal);
+      if (column.generationSql() != null && SystemVersioning.words(table, column) == null) {
+        check(place, table, column, expression(table, column.generationSql()));
       }
     }
-  }
-
-  /** Whether a stored text may name the whole row, or a column that is changed or dropped. */
-  private static boolean mayReadChanges(String sql, TableDefinition old, TableDefinition now) {
-    if (CatalogDifference.mayName(sql, old.name().name())) {
-      return true;
-    }
-    for (ColumnDefinition column : old.columns()) {
-      int ordinal = now.ordinalOf(column.id());
-      if ((ordinal < 0 || !now.columns().get(ordinal).equals(column))
-          && CatalogDifference.mayName(sql, column.name())) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private void check(
