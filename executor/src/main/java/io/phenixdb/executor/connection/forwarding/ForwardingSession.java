@@ -210,6 +210,12 @@ final class ForwardingSession implements TransactionalSession {
     control(Operation.SET_OPTION, name, value);
   }
 
+  /** The catalog that a query sees may be the leader's. */
+  @Override
+  public @Nullable Object catalogStamp() {
+    return null;
+  }
+
   /** The leader does not report a version. */
   @Override
   public long settingsVersion() {
