@@ -27,6 +27,7 @@ final class JsonBytes {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long EACH_BYTE = 0x0101010101010101L;
+  private static final long HIGH_BITS = 0x8080808080808080L;
 
   private final byte[] bytes;
   private final int root;
@@ -283,7 +284,7 @@ final class JsonBytes {
   /** A word whose lowest set bit is in the first byte that equals a character; 0 if none does. */
   private static long matches(long word, char character) {
     long differences = word ^ character * EACH_BYTE;
-    return (differences - EACH_BYTE) & ~differences & 0x80 * EACH_BYTE;
+    return (differences - EACH_BYTE) & ~differences & HIGH_BITS;
   }
 
   private int endOfWord(int value) {

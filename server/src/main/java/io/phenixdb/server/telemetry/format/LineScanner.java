@@ -25,6 +25,7 @@ final class LineScanner {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long EACH_BYTE = 0x0101010101010101L;
+  private static final long HIGH_BITS = 0x8080808080808080L;
 
   private final byte[] body;
   private int position;
@@ -124,7 +125,7 @@ final class LineScanner {
     int at = from;
     for (; at <= body.length - Long.BYTES; at += Long.BYTES) {
       long word = (long) LONGS.get(body, at);
-      long notAbove = (word - (character + 1) * EACH_BYTE) & ~word & 0x80 * EACH_BYTE;
+      long notAbove = (word - (character + 1) * EACH_BYTE) & ~word & HIGH_BITS;
       if (notAbove != 0) {
         return at + Long.numberOfTrailingZeros(notAbove) / Byte.SIZE;
       }
