@@ -87,11 +87,11 @@ final class PackedEntriesWriter {
     long[][] values = {numbers, rowIds, tailEnds};
     PackedSequence[] sequences = new PackedSequence[values.length];
     int sharedRestBytes = Math.max(0, prefixBytes - Long.BYTES);
-    int distancesAt = Math.toIntExact(HEADER_BYTES + sharedRestBytes + tailEnds[count - 1]);
-    int groupBytes = distancesAt;
+    int dataAt = Math.toIntExact(HEADER_BYTES + sharedRestBytes + tailEnds[count - 1]);
+    int groupBytes = dataAt;
     for (int i = 0; i < values.length; i++) {
       sequences[i] = PackedSequence.fit(values[i], count);
-      groupBytes += sequences[i].distanceBytes(count);
+      groupBytes += sequences[i].dataBytes(count);
     }
 
     group.clear();
@@ -100,8 +100,8 @@ final class PackedEntriesWriter {
     group.putInt(prefixBytes);
     group.putInt(first | first + count - 1 << 8 | numberBytes << 16);
     for (PackedSequence sequence : sequences) {
-      sequence.writeHeader(distancesAt - group.size(), group);
-      distancesAt += sequence.distanceBytes(count);
+      sequence.writeHeader(dataAt - group.size(), group);
+      dataAt += sequence.dataBytes(count);
     }
     group.putBytes(keys.array(), Long.BYTES, sharedRestBytes);
     for (int i = 0; i < count; i++) {
@@ -109,7 +109,7 @@ final class PackedEntriesWriter {
       group.putBytes(keys.array(), tail, starts[i + 1] - tail);
     }
     for (int i = 0; i < values.length; i++) {
-      sequences[i].writeDistances(values[i], count, group);
+      sequences[i].writeData(values[i], count, group);
     }
     out.putBytes(group.array(), 0, group.size());
     writtenBytes += group.size();

@@ -4,29 +4,38 @@ import io.phenixdb.storage.column.codec.ByteWriter;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers as a straight line and their bit-packed distances from it, so that any of them is read in
  * constant time. Number {@code i} is {@code base + (slope * i + distance[i] << shift)}, in
  * arithmetic that wraps around.
  *
- * @param bits of each distance: at most 56, so that one read has all of them, or else 64
+ * <p>A missing reading, or two batches that change places, moves many numbers by the same distance.
+ * The few distinct distances are then listed as levels, and each number has the index of its level.
+ *
+ * @param bits of each distance or index: at most 56, so that one read has all of them, or else 64
  */
-record PackedSequence(long base, long slope, int shift, int bits) {
-  static final int HEADER_BYTES = 22;
+@SuppressWarnings("ArrayRecordComponent") // Sequences are never compared.
+record PackedSequence(long base, long slope, int shift, int bits, long[] levels) {
+  static final int HEADER_BYTES = 23;
 
   private static final ValueLayout.OfInt INT =
       ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final int MAX_UNALIGNED_BITS = 56;
+  private static final int MAX_LEVELS = 16;
+  private static final long[] NO_LEVELS = {};
 
   // The offsets of the fields in the header.
   private static final int BASE = 0;
   private static final int SLOPE = 8;
-  private static final int DISTANCES = 16;
+  private static final int DATA = 16;
   private static final int SHIFT = 20;
   private static final int BITS = 21;
+  private static final int LEVELS = 22;
 
-  /** The better one of a level line and the line from the first to the last of some numbers. */
+  /** The shortest of several encodings of some numbers. */
   static PackedSequence fit(long[] values, int count) {
     long differences = 0;
     for (int i = 0; i < count; i++) {
@@ -34,12 +43,16 @@ record PackedSequence(long base, long slope, int shift, int bits) {
     }
     int shift = Long.numberOfTrailingZeros(differences) % Long.SIZE;
     long slope = (values[count - 1] - values[0] >> shift) / Math.max(1, count - 1);
-    PackedSequence level = fit(values, count, 0, shift);
-    PackedSequence sloped = fit(values, count, slope, shift);
-    return sloped.bits < level.bits ? sloped : level;
+    return line(values, count, slope, shift)
+        .orShorter(line(values, count, 0, shift), count)
+        .orShorter(withLevels(values, count), count);
   }
 
-  private static PackedSequence fit(long[] values, int count, long slope, int shift) {
+  private PackedSequence orShorter(@Nullable PackedSequence other, int count) {
+    return other != null && other.dataBytes(count) < dataBytes(count) ? other : this;
+  }
+
+  private static PackedSequence line(long[] values, int count, long slope, int shift) {
     long min = 0;
     long max = 0;
     for (int i = 0; i < count; i++) {
@@ -47,30 +60,72 @@ record PackedSequence(long base, long slope, int shift, int bits) {
       min = Math.min(min, distance);
       max = Math.max(max, distance);
     }
-    int bits = Long.SIZE - Long.numberOfLeadingZeros(max - min);
+    int bits = bitsOf(max - min);
+    long base = values[0] + (min << shift);
     return new PackedSequence(
-        values[0] + (min << shift), slope, shift, bits > MAX_UNALIGNED_BITS ? Long.SIZE : bits);
+        base, slope, shift, bits > MAX_UNALIGNED_BITS ? Long.SIZE : bits, NO_LEVELS);
   }
 
-  int distanceBytes(int count) {
-    return Math.ceilDiv(count * bits, Byte.SIZE);
+  private static int bitsOf(long largest) {
+    return Long.SIZE - Long.numberOfLeadingZeros(largest);
   }
 
-  /** Writes the header, given how far behind its start the distances will begin. */
-  void writeHeader(int distancesOffsetBytes, ByteWriter out) {
+  /** Null if the numbers have too many distances from a line with their usual step. */
+  private static @Nullable PackedSequence withLevels(long[] values, int count) {
+    long slope = usualStep(values, count);
+    long[] levels = new long[MAX_LEVELS + 1];
+    int found = 0;
+    for (int i = 0; i < count; i++) {
+      levels[found] = values[i] - slope * i;
+      if (indexOf(levels[found], levels) == found && ++found > MAX_LEVELS) {
+        return null;
+      }
+    }
+    return new PackedSequence(0, slope, 0, bitsOf(found - 1), Arrays.copyOf(levels, found));
+  }
+
+  /** The difference that most neighbours have, if there is one (Boyer and Moore's vote). */
+  private static long usualStep(long[] values, int count) {
+    long step = 0;
+    for (int i = 1, votes = 0; i < count; i++) {
+      step = votes == 0 ? values[i] - values[i - 1] : step;
+      votes += values[i] - values[i - 1] == step ? 1 : -1;
+    }
+    return step;
+  }
+
+  private static int indexOf(long distance, long[] levels) {
+    int index = 0;
+    while (levels[index] != distance) {
+      index++;
+    }
+    return index;
+  }
+
+  /** The size of the levels and the packed bits. */
+  int dataBytes(int count) {
+    return Long.BYTES * levels.length + Math.ceilDiv(count * bits, Byte.SIZE);
+  }
+
+  /** Writes the header, given how far behind its start the data will begin. */
+  void writeHeader(int dataOffsetBytes, ByteWriter out) {
     out.putLong(base);
     out.putLong(slope);
-    out.putInt(distancesOffsetBytes);
+    out.putInt(dataOffsetBytes);
     out.putByte(shift);
     out.putByte(bits);
+    out.putByte(levels.length);
   }
 
-  /** Writes the distances of the numbers that it was fitted to, the lowest bits first. */
-  void writeDistances(long[] values, int count, ByteWriter out) {
+  /** Writes the data of the numbers that it was fitted to, with the lowest bits first. */
+  void writeData(long[] values, int count, ByteWriter out) {
+    out.putLongs(levels, 0, levels.length);
     long pending = 0;
     int pendingBits = 0;
     for (int i = 0; bits > 0 && i < count; i++) {
-      pending |= ((values[i] - base >> shift) - slope * i & mask(bits)) << pendingBits;
+      long distance = (values[i] - base >> shift) - slope * i;
+      long packed = levels.length > 0 ? indexOf(distance, levels) : distance & mask(bits);
+      pending |= packed << pendingBits;
       for (pendingBits += bits; pendingBits >= Byte.SIZE; pendingBits -= Byte.SIZE) {
         out.putByte((int) pending);
         pending >>>= Byte.SIZE;
@@ -85,15 +140,21 @@ record PackedSequence(long base, long slope, int shift, int bits) {
     return -1L >>> Long.SIZE - bits;
   }
 
-  /** A number of the sequence with a header at an offset. Eight bytes follow its distances. */
+  /** A number of the sequence with a header at an offset. Eight bytes follow its data. */
   static long get(MemorySegment file, long header, int index) {
     int bits = file.get(ValueLayout.JAVA_BYTE, header + BITS);
-    long steps = file.get(RunEntries.LONG, header + SLOPE) * index;
+    int levels = file.get(ValueLayout.JAVA_BYTE, header + LEVELS);
+    long data = header + file.get(INT, header + DATA);
+    long distance = 0;
     if (bits > 0) {
       int bit = index * bits;
-      long at = header + file.get(INT, header + DISTANCES) + (bit >>> 3);
-      steps += file.get(RunEntries.LONG, at) >>> (bit & 7) & mask(bits);
+      long at = data + (long) Long.BYTES * levels + (bit >>> 3);
+      distance = file.get(RunEntries.LONG, at) >>> (bit & 7) & mask(bits);
     }
+    if (levels > 0) {
+      distance = file.get(RunEntries.LONG, data + Long.BYTES * distance);
+    }
+    long steps = file.get(RunEntries.LONG, header + SLOPE) * index + distance;
     return file.get(RunEntries.LONG, header + BASE)
         + (steps << file.get(ValueLayout.JAVA_BYTE, header + SHIFT));
   }

@@ -27,7 +27,7 @@ class PackedEntriesTest {
       }
       keys.sort(EncodedKey::compare);
       HeapRun.Writer writer = new HeapRun.Writer(0, 0);
-      int shape = random.nextInt(4);
+      int shape = random.nextInt(5);
       for (EncodedKey key : keys) {
         writer.add(key, number(shape, writer.count()));
       }
@@ -39,7 +39,7 @@ class PackedEntriesTest {
   /** Adds keys that have a prefix, a number and a tail. Each of these may be empty. */
   private void addFamily(List<EncodedKey> keys) {
     byte[] prefix = bytes(random.nextInt(random.nextInt(10) == 0 ? 3000 : 24));
-    int shape = random.nextInt(4);
+    int shape = random.nextInt(5);
     int numberBytes = random.nextInt(Long.BYTES + 1);
     int tailBytes = random.nextBoolean() ? 0 : random.nextInt(20);
     int count = 1 + random.nextInt(random.nextBoolean() ? 5 : 600);
@@ -57,6 +57,7 @@ class PackedEntriesTest {
       case 0 -> 1000L * index;
       case 1 -> Long.MAX_VALUE - 4096L * index + 8L * random.nextInt(100);
       case 2 -> random.nextLong() >> random.nextInt(Long.SIZE);
+      case 3 -> 10L * index + (index / 20 % 3 == 0 ? 5000 : 0) + index / 50;
       default -> random.nextBoolean() ? Long.MIN_VALUE : Long.MAX_VALUE >>> index % 3;
     };
   }
@@ -87,7 +88,7 @@ class PackedEntriesTest {
   }
 
   @Test
-  void theKeysOfRegularSeriesTakeUnderAByteEach() throws IOException {
+  void theKeysOfRegularSeriesTakeUnderAByteEachThoughBatchesChangePlaces() throws IOException {
     HeapRun.Writer writer = new HeapRun.Writer(0, 0);
     for (int series = 0; series < 20; series++) {
       byte[] name = bytes(17);
@@ -95,7 +96,7 @@ class PackedEntriesTest {
       for (int point = 0; point < 1000; point++) {
         long micros = 1_767_225_600_000_000L + point * 10_000_000L;
         byte[] key = ByteBuffer.allocate(26).put(name).putLong(micros).put((byte) 0x20).array();
-        writer.add(EncodedKey.of(key), 1 + series + 20L * point);
+        writer.add(EncodedKey.of(key), 1 + series + 20L * (point % 100 < 32 ? point ^ 16 : point));
       }
     }
     MappedRun run = write(writer.finish());
