@@ -5,17 +5,60 @@ import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.scan.TierFilter;
+import io.phenixdb.planner.plan.physical.ColumnPositions;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches the rows that an index proposes, and keeps those that pass the scan's filter. */
-record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluator filter) {
+/**
+ * Fetches the rows that an index proposes, and keeps those that pass the scan's filter. While the
+ * filter rejects most rows, the columns that it does not read are fetched only for the others.
+ */
+final class FetchedRows {
+  /** For fewer rows, a second fetch costs more than it saves. */
+  private static final int MIN_LATE_ROWS = 128;
+
+  private final PhysicalPlan.IndexScan plan;
+  private final int[] columns;
+  private final @Nullable Evaluator filter;
+
+  /** The columns, with the row id in the place of each one that the filter does not read. */
+  private final int[] filterColumns;
+
+  /** The position of such a row id, or -1 if the filter reads half of the columns or more. */
+  private final int rowIdPosition;
+
+  private volatile boolean rejectsMost;
+
+  FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluator filter) {
+    this.plan = plan;
+    this.columns = columns;
+    this.filter = filter;
+    this.filterColumns = new int[columns.length];
+    Set<Integer> read =
+        plan.scan().filter() instanceof Expression condition
+            ? ColumnPositions.of(condition)
+            : Set.of();
+    int unread = -1;
+    for (int i = 0; i < columns.length; i++) {
+      filterColumns[i] = read.contains(i) ? columns[i] : ScanRequest.ROW_ID;
+      unread = read.contains(i) ? unread : i;
+    }
+    this.rowIdPosition = 2 * read.size() < columns.length ? unread : -1;
+  }
+
+  int[] columns() {
+    return columns;
+  }
 
   /**
    * The passing rows among the first {@code count} ids, in their order. It may change the ids.
@@ -35,13 +78,37 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
     return Cursors.mapping(
         batches,
         some -> {
+          if (rejectsMost && some.length >= MIN_LATE_ROWS) {
+            return fetchLate(table, some, context);
+          }
           Batch rows =
               covered == null || some.length < count
                   ? table.fetch(some, some.length, columns, statistics)
                   : covered.insertInto(
                       table.fetch(some, count, covered.removeFrom(columns), statistics));
-          return filter == null || rows.size() == 0 ? rows : Selection.of(rows, filter, context);
+          return passing(rows, context);
         });
+  }
+
+  private Batch fetchLate(TableReader table, long[] rowIds, ExecutionContext context) {
+    Batch candidates = table.fetch(rowIds, rowIds.length, filterColumns, context.statistics(plan));
+    Batch passed = passing(candidates, context);
+    if (passed.size() == 0) {
+      return Batch.of(0);
+    }
+    long[] ids = ((LongColumn) passed.column(rowIdPosition)).values();
+    return table.peek(ids, passed.size(), columns, new ScanStatistics());
+  }
+
+  private Batch passing(Batch rows, ExecutionContext context) {
+    if (filter == null || rows.size() == 0) {
+      return rows;
+    }
+    Batch passed = Selection.of(rows, filter, context);
+    if (rowIdPosition >= 0 && rows.size() >= MIN_LATE_ROWS) {
+      rejectsMost = 2 * passed.size() < rows.size();
+    }
+    return passed;
   }
 
   /** Whether no row can fail the filter. */
